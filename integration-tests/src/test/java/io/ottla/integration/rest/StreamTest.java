@@ -1,15 +1,24 @@
 package io.ottla.integration.rest;
 
 import static io.ottla.integration.rest.RestClient.json;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.testkit.OttlaCluster;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.net.URLConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +83,66 @@ class StreamTest {
         try (StreamClient stream = open("resume", "?from=beginning", "Accept", EVENTS, "Last-Event-ID", id)) {
             assertThat(stream.values(1)).containsExactly("c");
         }
+    }
+
+    @Test
+    void aClientThatIsCutBeforeItsFirstRecordResumesWhereItBegan() throws Exception {
+        produce("quiet", "old");
+        URLConnection connection = URI.create(broker.httpUrl() + cluster + "/topics/quiet/records")
+                .toURL()
+                .openConnection();
+        connection.setRequestProperty("Accept", EVENTS);
+        try (BufferedReader lines = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8))) {
+            assertThat(lines.readLine()).isEqualTo("id: 0:1");
+            assertThat(lines.readLine()).isEmpty();
+        }
+        produce("quiet", "missed");
+
+        try (StreamClient stream = open("quiet", "", "Accept", EVENTS, "Last-Event-ID", "0:1")) {
+            assertThat(stream.values(1)).containsExactly("missed");
+        }
+    }
+
+    @Test
+    void deliversCommittedRecordsUnlessToldOtherwise() {
+        produce("paid", "plain");
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", broker.bootstrapServers(), "transactional.id", "payments");
+        try (KafkaProducer<String, String> producer =
+                        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+                StreamClient committed = open("paid", "");
+                StreamClient everything = open("paid", "?isolation_level=read_uncommitted")) {
+            producer.initTransactions();
+            begin(producer, "aborted");
+            producer.abortTransaction();
+            begin(producer, "committed");
+            assertThat(everything.values(2)).containsExactly("aborted", "committed");
+            assertThat(all("paid", "?from=beginning&live=false")).containsExactly("plain");
+            try (StreamClient late = open("paid", "")) {
+                producer.commitTransaction();
+                assertThat(late.values(1)).containsExactly("committed");
+            }
+            assertThat(committed.values(1)).containsExactly("committed");
+        }
+
+        assertThat(all("paid", "?from=beginning&live=false")).containsExactly("plain", "committed");
+        assertThat(all("paid", "?from=beginning&live=false&isolation_level=read_uncommitted"))
+                .containsExactly("plain", "aborted", "committed");
+        assertThat(rest.get(cluster + "/topics/paid/records?isolation_level=committed")
+                        .status())
+                .isEqualTo(400);
+
+        String members = cluster + "/consumer-groups/payers/members";
+        rest.post(members, json("{'member_name':'a','topics':['paid']}"));
+        try (StreamClient member = StreamClient.open(broker.httpUrl() + members + "/a/records", "Accept", EVENTS)) {
+            assertThat(member.values(2)).containsExactly("plain", "committed");
+        }
+    }
+
+    private static void begin(KafkaProducer<String, String> producer, String value) {
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>("paid", value));
+        producer.flush();
     }
 
     @Test

@@ -2,11 +2,13 @@ package io.ottla.http.rest.stream;
 
 import io.ottla.clients.read.RecordReader;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves feeds in turn with its own reader. A turn ends when the feed has caught up, when its buffer stays full, or
+ * Serves feeds in turn with its own readers. A turn ends when the feed has caught up, when its buffer stays full, or
  * when its time is up and other feeds are waiting.
  */
 final class CatchUpReader implements Runnable {
@@ -26,6 +28,7 @@ final class CatchUpReader implements Runnable {
     private static final long PATIENCE_WHEN_CROWDED_MILLIS = 10;
 
     private final ReaderPool pool;
+    private final Map<IsolationLevel, RecordReader> readers = new EnumMap<>(IsolationLevel.class);
 
     CatchUpReader(ReaderPool pool) {
         this.pool = pool;
@@ -43,13 +46,10 @@ final class CatchUpReader implements Runnable {
         Feed feed = null;
         try {
             // Takes a feed first: each failure ends one stream, also a failure to create the reader.
-            feed = pool.next();
-            if (feed != null) {
-                try (RecordReader reader = pool.reader("catch-up", MAX_WAIT_MS)) {
-                    for (; feed != null; feed = pool.next()) {
-                        then(feed, serve(reader, feed));
-                    }
-                }
+            for (feed = pool.next(); feed != null; feed = pool.next()) {
+                RecordReader reader =
+                        readers.computeIfAbsent(feed.isolation, level -> pool.reader("catch-up", level, MAX_WAIT_MS));
+                then(feed, serve(reader, feed));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -59,6 +59,8 @@ final class CatchUpReader implements Runnable {
             log.error("a catch-up reader failed; breaking its stream off so that the client can resume", e);
             pool.failed();
             fail(feed, e);
+        } finally {
+            readers.values().forEach(RecordReader::close);
         }
     }
 

@@ -9,6 +9,11 @@ public interface EventIds {
     /** The id of this record's event. Called once for each record, in order. */
     String after(ConsumerRecord<?, ?> record);
 
+    /** The id with which a client resumes if it has got no record yet. Called before the first record. */
+    default Optional<String> first() {
+        return Optional.empty();
+    }
+
     /** For how many partitions the stream keeps a position of its own. */
     default int partitions() {
         return 0;

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ final class Feed {
     private static final long MAX_SKIPPED_BYTES = 1 << 20;
 
     final String principal;
+    final IsolationLevel isolation;
 
     private final Map<TopicPartition, Cursor> cursors = new HashMap<>();
     private final Optional<byte[]> key;
@@ -66,9 +68,15 @@ final class Feed {
      *
      * @param key only records with this key, if given
      */
-    Feed(ReaderPool pool, String principal, Collection<Cursor> cursors, Optional<byte[]> key) {
+    Feed(
+            ReaderPool pool,
+            String principal,
+            IsolationLevel isolation,
+            Collection<Cursor> cursors,
+            Optional<byte[]> key) {
         this.pool = pool;
         this.principal = principal;
+        this.isolation = isolation;
         this.memory = pool.settings().readMemory().account(principal);
         cursors.forEach(cursor -> this.cursors.put(cursor.partition(), cursor));
         this.key = key;

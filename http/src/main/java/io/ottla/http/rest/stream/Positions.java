@@ -2,6 +2,7 @@ package io.ottla.http.rest.stream;
 
 import io.ottla.web.endpoint.HttpError;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -44,6 +45,11 @@ public final class Positions implements EventIds {
     public String after(ConsumerRecord<?, ?> record) {
         next.put(record.partition(), record.offset() + 1);
         return toString();
+    }
+
+    @Override
+    public Optional<String> first() {
+        return Optional.of(toString());
     }
 
     Map<Integer, Long> next() {

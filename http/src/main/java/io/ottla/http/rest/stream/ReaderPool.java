@@ -8,14 +8,17 @@ import io.ottla.limits.HeapAccount;
 import io.ottla.limits.HeapShare;
 import io.ottla.limits.WorkMeters;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few readers that read for all streams. Streams that have read everything wait together in one {@link TailReader}, where
- * each costs a cursor; those that are behind take turns on at most {@link #MAX_CATCH_UP} {@link CatchUpReader}s, by principal.
+ * The few readers that read for all streams. Streams that have read everything wait together in one {@link TailReader} for
+ * each isolation level, where each costs a cursor. Those that are behind take turns on at most {@link #MAX_CATCH_UP}
+ * {@link CatchUpReader}s, by principal.
  * Threads and readers are made when they are needed, and end when they are not.
  *
  * <pre>
@@ -44,9 +47,9 @@ public final class ReaderPool implements AutoCloseable {
     private final WorkMeters.Meter<?> meter =
             HeapAccount.OF_PROCESS.work().meter(HeapShare.STREAM_BUFFERS, CROWDED_BYTES, buffered, AtomicLong::get);
     private final FairQueue<Feed> waiting = new FairQueue<>();
+    private final Map<IsolationLevel, TailReader> tails = new EnumMap<>(IsolationLevel.class);
     private int catchingUp;
     private int idle;
-    private @Nullable TailReader tail;
     private volatile boolean closed;
 
     /** A pool for one cluster; it connects when the first stream comes. */
@@ -63,11 +66,11 @@ public final class ReaderPool implements AutoCloseable {
 
     /** Lets a feed wait for what is not written yet. */
     synchronized void wait(Feed feed) {
-        TailReader known = tail;
+        TailReader known = tails.get(feed.isolation);
         if (known == null || !known.add(feed)) {
-            TailReader fresh = new TailReader(this, reader("tail", TAIL_WAIT_MS));
+            TailReader fresh = new TailReader(this, reader("tail", feed.isolation, TAIL_WAIT_MS));
             fresh.add(feed);
-            tail = fresh;
+            tails.put(feed.isolation, fresh);
             if (!closed) {
                 start(fresh, "ottla-rest-tail");
             }
@@ -132,24 +135,18 @@ public final class ReaderPool implements AutoCloseable {
         return settings;
     }
 
-    RecordReader reader(String role, int maxWaitMs) {
+    RecordReader reader(String role, IsolationLevel isolation, int maxWaitMs) {
         return new FetchingReader(
                 settings.clients().connections("ottla-rest-" + role),
                 new RecordReader.Options(
-                        IsolationLevel.READ_UNCOMMITTED,
-                        RecordReader.Reset.EARLIEST,
-                        FETCH_BYTES,
-                        PARTITION_BYTES,
-                        maxWaitMs));
+                        isolation, RecordReader.Reset.EARLIEST, FETCH_BYTES, PARTITION_BYTES, maxWaitMs));
     }
 
     @Override
     public synchronized void close() {
         closed = true;
         notifyAll();
-        if (tail != null) {
-            tail.wake();
-        }
+        tails.values().forEach(TailReader::wake);
     }
 
     private static void start(Runnable reader, String name) {

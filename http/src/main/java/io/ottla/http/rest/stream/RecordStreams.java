@@ -17,13 +17,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 
@@ -37,8 +40,13 @@ public record RecordStreams(KafkaClients kafka, ReaderPool pool) {
      */
     record Opened(Positions positions, Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {}
 
-    /** Where partitions begin and end. */
-    private record Bounds(Map<TopicPartition, Long> first, Map<TopicPartition, Long> end) {}
+    /**
+     * Where partitions begin and end.
+     *
+     * @param readable the end for the stream's isolation level: an open transaction holds it back
+     */
+    private record Bounds(
+            Map<TopicPartition, Long> first, Map<TopicPartition, Long> readable, Map<TopicPartition, Long> end) {}
 
     /** Opens a stream of a topic for a call; refuses what the call may not ask for. */
     CompletionStage<Opened> open(Call call, String topic, Optional<Integer> onlyPartition) {
@@ -48,18 +56,25 @@ public record RecordStreams(KafkaClients kafka, ReaderPool pool) {
         rights.require(AclOperation.READ, resource);
         StreamStart start = StreamStart.of(call);
         Optional<byte[]> key = key(call);
+        IsolationLevel isolation = isolation(call);
         boolean live = !call.query("live").orElse("true").equalsIgnoreCase("false");
         return partitions(call, topic, onlyPartition)
-                .thenCompose(partitions -> bounds(partitions)
+                .thenCompose(partitions -> bounds(partitions, isolation)
                         .thenCompose(bounds -> starts(start, bounds).thenApply(starts -> {
                             List<Cursor> cursors = partitions.stream()
                                     .map(partition -> new Cursor(
                                             partition,
                                             starts.getOrDefault(partition, 0L),
-                                            live ? Long.MAX_VALUE : bounds.end().getOrDefault(partition, 0L)))
+                                            live
+                                                    ? Long.MAX_VALUE
+                                                    : bounds.readable().getOrDefault(partition, 0L)))
                                     .toList();
                             Opened all = opened(
-                                    Caller.principal(call.caller()), cursors, key, live && starts.equals(bounds.end()));
+                                    Caller.principal(call.caller()),
+                                    isolation,
+                                    cursors,
+                                    key,
+                                    live && starts.equals(bounds.readable()));
                             return new Opened(all.positions(), all.records().map(batch -> {
                                 rights.requireStill(AclOperation.READ, resource);
                                 return batch;
@@ -75,8 +90,9 @@ public record RecordStreams(KafkaClients kafka, ReaderPool pool) {
                         call, pool.settings().readMemory(), Optional.of(opened.positions()), format, opened.records()));
     }
 
-    private Opened opened(String principal, List<Cursor> cursors, Optional<byte[]> key, boolean isAtEnd) {
-        Feed feed = new Feed(pool, principal, cursors, key);
+    private Opened opened(
+            String principal, IsolationLevel isolation, List<Cursor> cursors, Optional<byte[]> key, boolean isAtEnd) {
+        Feed feed = new Feed(pool, principal, isolation, cursors, key);
         Map<Integer, Long> begin = new HashMap<>();
         cursors.forEach(cursor -> begin.put(cursor.partition().partition(), cursor.next()));
         Runnable read = isAtEnd ? () -> pool.wait(feed) : () -> pool.feed(feed);
@@ -107,14 +123,19 @@ public record RecordStreams(KafkaClients kafka, ReaderPool pool) {
                 });
     }
 
-    private CompletionStage<Bounds> bounds(List<TopicPartition> partitions) {
-        return offsets(partitions, OffsetSpec.earliest())
-                .thenCombine(offsets(partitions, OffsetSpec.latest()), Bounds::new);
+    private CompletionStage<Bounds> bounds(List<TopicPartition> partitions, IsolationLevel isolation) {
+        var first = offsets(partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+        var readable = offsets(partitions, OffsetSpec.latest(), isolation);
+        var end = offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
+        return first.thenCompose(from -> readable.thenCombine(end, (upTo, last) -> new Bounds(from, upTo, last)));
     }
 
     private CompletionStage<Map<TopicPartition, Long>> starts(StreamStart start, Bounds bounds) {
         if (start instanceof StreamStart.Time time) {
-            return offsets(List.copyOf(bounds.first().keySet()), OffsetSpec.forTimestamp(time.millis()))
+            return offsets(
+                            List.copyOf(bounds.first().keySet()),
+                            OffsetSpec.forTimestamp(time.millis()),
+                            IsolationLevel.READ_UNCOMMITTED)
                     .thenApply(found -> within(bounds, found, -1));
         }
         Map<TopicPartition, Long> wanted = new HashMap<>();
@@ -131,7 +152,7 @@ public record RecordStreams(KafkaClients kafka, ReaderPool pool) {
         if (start instanceof StreamStart.Resumed resumed) {
             return resumed.next().getOrDefault(partition.partition(), 0L);
         }
-        return start instanceof StreamStart.End ? bounds.end().getOrDefault(partition, 0L) : 0L;
+        return start instanceof StreamStart.End ? bounds.readable().getOrDefault(partition, 0L) : 0L;
     }
 
     /**
@@ -149,14 +170,27 @@ public record RecordStreams(KafkaClients kafka, ReaderPool pool) {
         return starts;
     }
 
-    private CompletionStage<Map<TopicPartition, Long>> offsets(List<TopicPartition> partitions, OffsetSpec which) {
+    private CompletionStage<Map<TopicPartition, Long>> offsets(
+            List<TopicPartition> partitions, OffsetSpec which, IsolationLevel isolation) {
         Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
         partitions.forEach(partition -> wanted.put(partition, which));
-        return kafka.ask(admin -> admin.listOffsets(wanted).all()).thenApply(answer -> {
-            Map<TopicPartition, Long> offsets = new HashMap<>();
-            answer.forEach((partition, offset) -> offsets.put(partition, offset.offset()));
-            return offsets;
-        });
+        return kafka.ask(admin -> admin.listOffsets(wanted, new ListOffsetsOptions(isolation))
+                        .all())
+                .thenApply(answer -> {
+                    Map<TopicPartition, Long> offsets = new HashMap<>();
+                    answer.forEach((partition, offset) -> offsets.put(partition, offset.offset()));
+                    return offsets;
+                });
+    }
+
+    private static IsolationLevel isolation(Call call) {
+        return switch (call.query("isolation_level").orElse("read_committed").toLowerCase(Locale.ROOT)) {
+            case "read_committed" -> IsolationLevel.READ_COMMITTED;
+            case "read_uncommitted" -> IsolationLevel.READ_UNCOMMITTED;
+            default ->
+                throw HttpError.of(
+                        400, "The query parameter isolation_level must be read_committed or read_uncommitted");
+        };
     }
 
     private static Optional<byte[]> key(Call call) {

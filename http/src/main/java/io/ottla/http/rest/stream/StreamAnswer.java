@@ -225,12 +225,17 @@ public final class StreamAnswer {
             ChosenFormats format,
             Optional<EventIds> positions,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
+        // A browser keeps the id of a block without data, and tells its page nothing of that block.
+        ByteString opening = positions
+                .flatMap(EventIds::first)
+                .map(id -> ByteString.fromString("id: " + id + "\n\n"))
+                .orElse(EVENT_COMMENT);
         return records.mapConcat(StreamAnswer::groups)
                 .via(Rendering.each(
                         call,
                         format,
                         some -> RecordOutput.all(format, some, record -> eventHead(positions, record), "\n\n")))
-                .prepend(Source.single(EVENT_COMMENT));
+                .prepend(Source.single(opening));
     }
 
     private static Source<ByteString, NotUsed> lines(

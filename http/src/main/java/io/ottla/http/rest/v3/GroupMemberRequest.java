@@ -28,7 +28,7 @@ final class GroupMemberRequest {
                 oneOf(body, "auto_offset_reset", "earliest", Set.of("earliest", "latest", "none")));
         consumer.put(
                 "isolation.level",
-                oneOf(body, "isolation_level", "read_uncommitted", Set.of("read_committed", "read_uncommitted")));
+                oneOf(body, "isolation_level", "read_committed", Set.of("read_committed", "read_uncommitted")));
         consumer.put("group.protocol", oneOf(body, "group_protocol", "classic", Set.of("classic", "consumer")));
         return new MemberSettings("", Fields.flag(body, "auto_commit"), 1, 0, consumer);
     }

@@ -19,6 +19,7 @@ record ReadEndpoints(ClusterAccess cluster, RecordStreams streams, SchemaFormats
         "key",
         "key_format",
         "value_format",
+        "isolation_level",
         "live",
         "limit"
     };

@@ -9,6 +9,7 @@ import io.ottla.http.rest.settings.RestSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.kafka.common.IsolationLevel;
 import org.junit.jupiter.api.Test;
 
 class ReaderFailuresTest {
@@ -16,7 +17,8 @@ class ReaderFailuresTest {
     void noStreamIsLeftWaitingWhenAllReadersFail() {
         try (ReaderPool pool =
                 new ReaderPool(RestSettings.of(ClusterClients.anonymous("not an address"), new LonePeer()))) {
-            List<Feed> feeds = Stream.generate(() -> new Feed(pool, "User:a", List.of(), Optional.empty()))
+            List<Feed> feeds = Stream.generate(
+                            () -> new Feed(pool, "User:a", IsolationLevel.READ_COMMITTED, List.of(), Optional.empty()))
                     .limit(ReaderPool.MAX_CATCH_UP + 2)
                     .toList();
             feeds.forEach(pool::feed);

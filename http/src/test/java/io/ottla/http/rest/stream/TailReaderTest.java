@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -56,7 +57,8 @@ class TailReaderTest {
     @Test
     void aStreamOfOneKeyWaitsUntilTheOtherKeysAreCharged() {
         Cursor cursor = new Cursor(A, 0, Long.MAX_VALUE);
-        Feed rare = new Feed(pool, "User:a", List.of(cursor), Optional.of(new byte[] {1}));
+        Feed rare =
+                new Feed(pool, "User:a", IsolationLevel.READ_COMMITTED, List.of(cursor), Optional.of(new byte[] {1}));
         AtomicInteger told = new AtomicInteger();
         rare.listen(told::incrementAndGet);
         reader.add(rare);
@@ -79,7 +81,7 @@ class TailReaderTest {
         List<Cursor> cursors = Stream.of(partitions)
                 .map(partition -> new Cursor(partition, from, Long.MAX_VALUE))
                 .toList();
-        return new Feed(pool, "User:a", cursors, Optional.empty());
+        return new Feed(pool, "User:a", IsolationLevel.READ_COMMITTED, cursors, Optional.empty());
     }
 
     private void write(long from, long to, TopicPartition... partitions) {
