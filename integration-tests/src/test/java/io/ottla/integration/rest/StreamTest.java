@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -136,6 +138,34 @@ class StreamTest {
         rest.post(members, json("{'member_name':'a','topics':['paid']}"));
         try (StreamClient member = StreamClient.open(broker.httpUrl() + members + "/a/records", "Accept", EVENTS)) {
             assertThat(member.values(2)).containsExactly("plain", "committed");
+        }
+    }
+
+    @Test
+    void followsNewPartitionsFromTheirStartUnlessItNamesItsPartitions() throws Exception {
+        produce("grown", "old");
+        try (StreamClient whole = open("grown", "", "Accept", EVENTS);
+                StreamClient named = open("grown", "?partition=0");
+                Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            admin.createPartitions(Map.of("grown", NewPartitions.increaseTo(4)))
+                    .all()
+                    .get();
+            List<String> values =
+                    IntStream.range(0, 100).mapToObj(String::valueOf).toList();
+            try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                    Map.of("bootstrap.servers", broker.bootstrapServers()),
+                    new StringSerializer(),
+                    new StringSerializer())) {
+                values.forEach(value ->
+                        producer.send(new ProducerRecord<>("grown", Integer.parseInt(value) % 4, null, value)));
+                producer.flush();
+
+                assertThat(whole.values(100)).containsExactlyInAnyOrderElementsOf(values);
+                assertThat(whole.lastId()).isEqualTo("0:26,1:25,2:25,3:25");
+                producer.send(new ProducerRecord<>("grown", 0, null, "last"));
+            }
+            assertThat(whole.values(1)).containsExactly("last");
+            assertThat(named.values(26)).startsWith("0", "4").endsWith("96", "last");
         }
     }
 

@@ -96,6 +96,9 @@ final class CatchUpReader implements Runnable {
                 return feed.park() ? Then.NOWHERE : Then.AGAIN;
             }
             feed.cursors().values().forEach(cursor -> cursor.advanceTo(reader.position(cursor.partition())));
+            if (feed.followNewPartitions(reader)) {
+                return Then.AGAIN;
+            }
             if (hasReadEverything(reader, feed)) {
                 return feed.isDone() ? finished(feed) : Then.TAIL;
             }

@@ -1,10 +1,12 @@
 package io.ottla.http.rest.stream;
 
+import io.ottla.clients.read.RecordReader;
 import io.ottla.http.rest.format.RecordSize;
 import io.ottla.limits.ByteMeters;
 import io.ottla.limits.OversizedRecord;
 import io.ottla.limits.ReadMemory;
 import io.ottla.limits.RecordLimit;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,6 +43,8 @@ final class Feed {
 
     private final Map<TopicPartition, Cursor> cursors = new HashMap<>();
     private final Optional<byte[]> key;
+    private final Optional<String> followedTopic;
+    private final long openedNanos = System.nanoTime();
     private final ReaderPool pool;
     private final Deque<ConsumerRecord<byte[], byte[]>> buffer = new ArrayDeque<>();
     private final ReadMemory.Account memory;
@@ -63,28 +67,33 @@ final class Feed {
     private @Nullable RuntimeException failure;
     private @Nullable Runnable listener;
 
-    /**
-     * A feed.
-     *
-     * @param key only records with this key, if given
-     */
-    Feed(
-            ReaderPool pool,
-            String principal,
-            IsolationLevel isolation,
-            Collection<Cursor> cursors,
-            Optional<byte[]> key) {
+    Feed(ReaderPool pool, String principal, Collection<Cursor> cursors, Selection selection) {
         this.pool = pool;
         this.principal = principal;
-        this.isolation = isolation;
+        this.isolation = selection.isolation();
         this.memory = pool.settings().readMemory().account(principal);
         cursors.forEach(cursor -> this.cursors.put(cursor.partition(), cursor));
-        this.key = key;
+        this.key = selection.key();
+        this.followedTopic = selection.followedTopic();
     }
 
     /** The cursors; for the reader that has the feed. */
     Map<TopicPartition, Cursor> cursors() {
         return cursors;
+    }
+
+    /** Adds a cursor at the start of each new partition, and tells whether there was one; for the reader that has the feed. */
+    boolean followNewPartitions(RecordReader reader) {
+        int before = cursors.size();
+        followedTopic.ifPresent(topic -> {
+            // A count from before the stream may be that of a deleted topic with the same name.
+            int count = reader.partitionCount(topic, Duration.ofNanos(System.nanoTime() - openedNanos));
+            for (int number = before; number < count; number++) {
+                TopicPartition partition = new TopicPartition(topic, number);
+                cursors.put(partition, new Cursor(partition, 0, Long.MAX_VALUE));
+            }
+        });
+        return cursors.size() > before;
     }
 
     /** Whether every cursor has come to its end; for the reader that has the feed. */

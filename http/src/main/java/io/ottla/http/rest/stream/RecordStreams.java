@@ -55,11 +55,13 @@ public record RecordStreams(KafkaClients kafka, ReaderPool pool) {
         AclResource resource = AclResource.topic(topic);
         rights.require(AclOperation.READ, resource);
         StreamStart start = StreamStart.of(call);
-        Optional<byte[]> key = key(call);
-        IsolationLevel isolation = isolation(call);
         boolean live = !call.query("live").orElse("true").equalsIgnoreCase("false");
+        boolean follows =
+                live && onlyPartition.isEmpty() && call.query("partition").isEmpty();
+        Selection selection =
+                new Selection(isolation(call), key(call), follows ? Optional.of(topic) : Optional.empty());
         return partitions(call, topic, onlyPartition)
-                .thenCompose(partitions -> bounds(partitions, isolation)
+                .thenCompose(partitions -> bounds(partitions, selection.isolation())
                         .thenCompose(bounds -> starts(start, bounds).thenApply(starts -> {
                             List<Cursor> cursors = partitions.stream()
                                     .map(partition -> new Cursor(
@@ -71,9 +73,8 @@ public record RecordStreams(KafkaClients kafka, ReaderPool pool) {
                                     .toList();
                             Opened all = opened(
                                     Caller.principal(call.caller()),
-                                    isolation,
                                     cursors,
-                                    key,
+                                    selection,
                                     live && starts.equals(bounds.readable()));
                             return new Opened(all.positions(), all.records().map(batch -> {
                                 rights.requireStill(AclOperation.READ, resource);
@@ -90,9 +91,8 @@ public record RecordStreams(KafkaClients kafka, ReaderPool pool) {
                         call, pool.settings().readMemory(), Optional.of(opened.positions()), format, opened.records()));
     }
 
-    private Opened opened(
-            String principal, IsolationLevel isolation, List<Cursor> cursors, Optional<byte[]> key, boolean isAtEnd) {
-        Feed feed = new Feed(pool, principal, isolation, cursors, key);
+    private Opened opened(String principal, List<Cursor> cursors, Selection selection, boolean isAtEnd) {
+        Feed feed = new Feed(pool, principal, cursors, selection);
         Map<Integer, Long> begin = new HashMap<>();
         cursors.forEach(cursor -> begin.put(cursor.partition().partition(), cursor.next()));
         Runnable read = isAtEnd ? () -> pool.wait(feed) : () -> pool.feed(feed);

@@ -75,6 +75,7 @@ final class TailReader implements Runnable {
                     // To wait for memory would hold up all streams. Each stream asks for its own.
                     deliver(reader.poll(POLL, bytes -> true));
                     endDeleted();
+                    releaseGrown();
                 }
             }
         } catch (RuntimeException e) {
@@ -102,6 +103,16 @@ final class TailReader implements Runnable {
             if (feed.cursors().keySet().stream().anyMatch(partition -> reader.isMissing(partition.topic()))) {
                 remove(feed);
                 feed.finish();
+            }
+        }
+    }
+
+    /** A feed with a new partition has to catch up with it. */
+    private void releaseGrown() {
+        for (Feed feed : List.copyOf(feeds)) {
+            if (feed.followNewPartitions(reader)) {
+                remove(feed);
+                pool.feed(feed);
             }
         }
     }

@@ -17,8 +17,11 @@ class ReaderFailuresTest {
     void noStreamIsLeftWaitingWhenAllReadersFail() {
         try (ReaderPool pool =
                 new ReaderPool(RestSettings.of(ClusterClients.anonymous("not an address"), new LonePeer()))) {
-            List<Feed> feeds = Stream.generate(
-                            () -> new Feed(pool, "User:a", IsolationLevel.READ_COMMITTED, List.of(), Optional.empty()))
+            List<Feed> feeds = Stream.generate(() -> new Feed(
+                            pool,
+                            "User:a",
+                            List.of(),
+                            new Selection(IsolationLevel.READ_COMMITTED, Optional.empty(), Optional.empty())))
                     .limit(ReaderPool.MAX_CATCH_UP + 2)
                     .toList();
             feeds.forEach(pool::feed);

@@ -69,6 +69,11 @@ final class ScriptedReader implements RecordReader {
     }
 
     @Override
+    public int partitionCount(String topic, Duration maxAge) {
+        return 0;
+    }
+
+    @Override
     public boolean isThrottled() {
         return false;
     }

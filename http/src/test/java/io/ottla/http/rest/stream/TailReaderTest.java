@@ -57,8 +57,11 @@ class TailReaderTest {
     @Test
     void aStreamOfOneKeyWaitsUntilTheOtherKeysAreCharged() {
         Cursor cursor = new Cursor(A, 0, Long.MAX_VALUE);
-        Feed rare =
-                new Feed(pool, "User:a", IsolationLevel.READ_COMMITTED, List.of(cursor), Optional.of(new byte[] {1}));
+        Feed rare = new Feed(
+                pool,
+                "User:a",
+                List.of(cursor),
+                new Selection(IsolationLevel.READ_COMMITTED, Optional.of(new byte[] {1}), Optional.empty()));
         AtomicInteger told = new AtomicInteger();
         rare.listen(told::incrementAndGet);
         reader.add(rare);
@@ -81,7 +84,11 @@ class TailReaderTest {
         List<Cursor> cursors = Stream.of(partitions)
                 .map(partition -> new Cursor(partition, from, Long.MAX_VALUE))
                 .toList();
-        return new Feed(pool, "User:a", IsolationLevel.READ_COMMITTED, cursors, Optional.empty());
+        return new Feed(
+                pool,
+                "User:a",
+                cursors,
+                new Selection(IsolationLevel.READ_COMMITTED, Optional.empty(), Optional.empty()));
     }
 
     private void write(long from, long to, TopicPartition... partitions) {

@@ -179,6 +179,11 @@ public final class FetchingReader implements RecordReader {
     }
 
     @Override
+    public int partitionCount(String topic, Duration maxAge) {
+        return fetches.leaders.partitionCount(topic, maxAge.toMillis(), nowMs());
+    }
+
+    @Override
     public boolean isThrottled() {
         return fetches.isThrottled(nowMs());
     }

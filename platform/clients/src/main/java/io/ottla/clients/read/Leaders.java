@@ -25,6 +25,7 @@ final class Leaders {
     static final int TIMEOUT_MS = 5_000;
     static final long RETRY_MS = 100;
     private static final long LONGEST_RETRY_MS = 1_000;
+    private static final long RECOUNT_MS = 2_000;
 
     /** A broker may hear of a new topic after its reader has. */
     private static final int MISSES_UNTIL_MISSING = 4;
@@ -33,6 +34,11 @@ final class Leaders {
     private final Consumer<KafkaException> refused;
     private Map<TopicPartition, Leader> known = Map.of();
     private Map<String, Integer> misses = Map.of();
+    private Map<String, Integer> partitionCounts = Map.of();
+
+    /** When the cluster was asked for the counts. */
+    private long countedMs = Long.MIN_VALUE;
+
     private Backoff pauses = pauses();
     private boolean doubts;
     private boolean asking;
@@ -68,6 +74,12 @@ final class Leaders {
         return misses.getOrDefault(topic, 0) >= MISSES_UNTIL_MISSING;
     }
 
+    /** 0 if the count is older than {@code maxAgeMs}. An old count is a doubt. */
+    int partitionCount(String topic, long maxAgeMs, long nowMs) {
+        doubts |= !asking && countedMs < nowMs - RECOUNT_MS;
+        return countedMs > nowMs - maxAgeMs ? partitionCounts.getOrDefault(topic, 0) : 0;
+    }
+
     /** A topic that is read anew may have been created since. */
     void forgetMisses(String topic) {
         if (isMissing(topic)) {
@@ -92,7 +104,7 @@ final class Leaders {
                         new MetadataRequest.Builder(topics, false),
                         TIMEOUT_MS,
                         MetadataResponse.class,
-                        this::read,
+                        response -> read(response, nowMs),
                         this::failed);
     }
 
@@ -110,11 +122,13 @@ final class Leaders {
         calmSinceMs = earliestMs + LONGEST_RETRY_MS;
     }
 
-    private void read(MetadataResponse response) {
+    private void read(MetadataResponse response, long askedMs) {
         connections.learn(response.brokers());
         Map<TopicPartition, Leader> leaders = new HashMap<>();
         Map<String, Integer> missed = new HashMap<>();
+        Map<String, Integer> counts = new HashMap<>();
         for (MetadataResponse.TopicMetadata topic : response.topicMetadata()) {
+            counts.put(topic.topic(), topic.partitionMetadata().size());
             if (topic.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
                 missed.put(topic.topic(), misses.getOrDefault(topic.topic(), 0) + 1);
             } else if (topic.error() == Errors.TOPIC_AUTHORIZATION_FAILED) {
@@ -133,6 +147,8 @@ final class Leaders {
         boolean hasNews = !known.keySet().containsAll(leaders.keySet());
         known = leaders;
         misses = missed;
+        partitionCounts = counts;
+        countedMs = askedMs;
         pause();
         if (hasNews) {
             // A reader that goes from topic to topic is no retry.

@@ -63,6 +63,13 @@ public interface RecordReader extends AutoCloseable {
     /** Whether the cluster keeps saying that it has no such topic. */
     boolean isMissing(String topic);
 
+    /**
+     * How many partitions a topic has that is being read. While this is called, polls ask the cluster every two seconds.
+     *
+     * @return 0 if the reader has no answer within this age
+     */
+    int partitionCount(String topic, Duration maxAge);
+
     /** Whether a broker has lately delayed the reader because of a quota. */
     boolean isThrottled();
 
