@@ -56,11 +56,10 @@ public final class Workers {
     /** Runs plugin code in the shared process, which starts if necessary. Blocks, and throws HttpError on failure. */
     public JsonNode invoke(Message.Operation operation, String name, Map<String, String> config, Object argument) {
         // Validation shows the settings to the plugin and to the caller, and needs no login.
-        Map<String, String> sent =
-                switch (operation) {
-                    case VALIDATE, DESCRIBE, RESOLVE -> config;
-                    case FENCE, READ_OFFSETS, ALTER_OFFSETS, RESET_OFFSETS -> ofStored(name, config);
-                };
+        Map<String, String> sent = switch (operation) {
+            case VALIDATE, DESCRIBE, RESOLVE -> config;
+            case FENCE, READ_OFFSETS, ALTER_OFFSETS, RESET_OFFSETS -> ofStored(name, config);
+        };
         WorkerJvm jvm = sharedJvm();
         PipeMessage.Reply reply =
                 jvm.pipe().ask(id -> new Message.Invoke(id, operation, name, sent, ConnectJson.tree(argument)));

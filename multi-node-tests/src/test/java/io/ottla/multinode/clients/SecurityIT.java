@@ -78,8 +78,9 @@ class SecurityIT {
     @Test
     void theTourDoesWhatItSays() throws IOException {
         String page = Files.readString(Build.compatibilityPage().resolveSibling("security.md"));
+        int start = page.indexOf("## A five-minute tour");
         String tour = Pattern.compile("(?s)```sh\n(.*?)```")
-                .matcher(page)
+                .matcher(page.substring(start, page.indexOf("\n## ", start)))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining())
