@@ -26,6 +26,7 @@ import io.ottla.benchmarks.growth.MetadataScale;
 import io.ottla.benchmarks.growth.Scale;
 import io.ottla.benchmarks.mirror.MirrorBench;
 import io.ottla.benchmarks.rest.ContractBench;
+import io.ottla.benchmarks.rest.FanOut;
 import io.ottla.benchmarks.rest.HttpQueues;
 import io.ottla.benchmarks.rest.RestBench;
 import io.ottla.benchmarks.rig.Refusal;
@@ -73,6 +74,7 @@ final class Catalogue implements Iterable<String> {
         ALL.put("scale", Scale::measure);
         ALL.put("restart", Scale::compareRestarts);
         ALL.put("rest", RestBench::measure);
+        ALL.put("fan-out", FanOut::measure);
         ALL.put("http-queues", HttpQueues::measure);
         ALL.put("contracts", ContractBench::measure);
         ALL.put("connect", ConnectBench::measure);

@@ -118,8 +118,7 @@ final class NodeHttp {
         ClusterPeers peers = ClusterPeers.start(system, Broker.of(broker), url);
         HttpLogins logins =
                 new HttpLogins(settings.broker().getInt("connection.failed.authentication.delay.ms"), metrics);
-        HttpAccess access = HttpAccess.of(
-                system, settings, advertised, () -> peers.callKey(peers.ownId()), Broker.of(broker), security, logins);
+        HttpAccess access = HttpAccess.of(system, settings, advertised, peers, Broker.of(broker), security, logins);
         NodeStats stats = new NodeStats(system, broker, sockets, metrics, tiers::admin);
         NodeParts parts = new NodeParts(
                 system,

@@ -149,6 +149,7 @@ class LevelsTest {
             case DURABLE_ELIGIBILITY ->
                 "[two of three nodes serve](durability.md#after-a-power-failure) after a power failure";
             case GUARDED_DEAD_LETTERS -> "whole [dead letters](reference/queues.md#dead-letters) under ACLs";
+            case STREAM_POSITIONS -> "short [positions](rest-proxy.md#positions-and-gaps) of streams over HTTP";
             case OLD_PASSWORDS -> "[old passwords](security/authentication.md#changing-a-password) that stay valid";
             case BACKUP -> "the [backup](backup.md)";
             case SHARE_STATE_CHANGES -> "queues whose work for a job does not grow with their delays and leases";

@@ -64,7 +64,7 @@ public final class RestBench {
         return new WarmUp.Cost(ofNode.cpu(), Math.max(ofNode.compilerPercent(), ofClient));
     }
 
-    private static String clusterPath(Cluster node) throws Exception {
+    static String clusterPath(Cluster node) throws Exception {
         try (Admin admin = node.clients().admin()) {
             return "/v3/clusters/" + admin.describeCluster().clusterId().get();
         }

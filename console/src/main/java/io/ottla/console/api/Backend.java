@@ -8,20 +8,18 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.ottla.clients.read.FetchingReader;
-import io.ottla.clients.read.RecordReader;
 import io.ottla.console.monitor.ClusterMonitor;
 import io.ottla.console.monitor.ConsoleJson;
-import io.ottla.console.records.BoundedRanges;
 import io.ottla.console.records.LogRanges;
 import io.ottla.console.records.OffsetLookup;
 import io.ottla.http.rest.RestPart;
 import io.ottla.http.rest.kafka.KafkaFailures;
-import io.ottla.limits.ReadMemory;
+import io.ottla.http.rest.search.BoundedRanges;
+import io.ottla.http.rest.search.CallerReaders;
+import io.ottla.http.rest.search.IdleClients;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.PartContext;
 import io.ottla.registry.store.RegistrySettings;
-import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.CallPool;
@@ -40,7 +38,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -50,8 +47,6 @@ import org.apache.kafka.common.errors.RetriableException;
 /** What the endpoints share: threads that may block, Kafka clients that act as the caller, and the monitor. */
 final class Backend implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final RecordReader.Options READING = new RecordReader.Options(
-            IsolationLevel.READ_COMMITTED, RecordReader.Reset.EARLIEST, 2 << 20, 256 << 10, 20);
 
     private static final int CLIENT_IDLE_SECONDS = 40;
     private static final int QUEUED_CALLS = 64;
@@ -63,8 +58,7 @@ final class Backend implements AutoCloseable {
     private final CallPool monitorCalls = pool(4);
     private final CallPool localCalls = pool(2);
     private final IdleClients<Admin> admins;
-    private final IdleClients<RecordReader> readers;
-    private final ReadMemory memory;
+    private final CallerReaders readers;
     private final AtomicInteger clientNumber = new AtomicInteger();
 
     Backend(PartContext node) {
@@ -75,9 +69,7 @@ final class Backend implements AutoCloseable {
                 TimeUnit.SECONDS,
                 node.system().dispatchers().lookup(DispatcherSelector.blocking()));
         admins = new IdleClients<>(caller -> node.clients().as(caller).admin(clientId(), TIMEOUT), later);
-        readers = new IdleClients<>(
-                caller -> new FetchingReader(node.clients().as(caller).connections(clientId()), READING), later);
-        memory = RestPart.readMemory(node);
+        readers = new CallerReaders(node.clients(), this::clientId, RestPart.readMemory(node), node.system());
     }
 
     private static CallPool pool(int size) {
@@ -160,11 +152,7 @@ final class Backend implements AutoCloseable {
     }
 
     <R> R withRecords(Call call, Function<BoundedRanges, R> work) {
-        return readers.use(call.caller(), reader -> {
-            try (BoundedRanges ranges = new BoundedRanges(reader, memory.account(Caller.principal(call.caller())))) {
-                return work.apply(ranges);
-            }
-        });
+        return readers.use(call, work);
     }
 
     /** Whether the registry's topic exists. Asking the registry would create it. */

@@ -1,10 +1,10 @@
 package io.ottla.console.api;
 
 import io.ottla.admin.topic.TopicPurpose;
-import io.ottla.console.records.BoundedRanges;
 import io.ottla.console.records.LogRanges;
 import io.ottla.console.records.RecordDraft;
 import io.ottla.http.rest.schema.RegistryCatalog;
+import io.ottla.http.rest.search.BoundedRanges;
 import io.ottla.limits.ByteMeters;
 import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.OversizedRecord;

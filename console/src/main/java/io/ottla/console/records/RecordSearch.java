@@ -1,5 +1,6 @@
 package io.ottla.console.records;
 
+import io.ottla.http.rest.search.BoundedRanges;
 import io.ottla.records.search.Range;
 import io.ottla.records.search.RecordFilter;
 import io.ottla.records.search.TopicSearch;

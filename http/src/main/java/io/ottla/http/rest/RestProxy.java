@@ -12,9 +12,11 @@ import io.ottla.http.rest.member.MemberService;
 import io.ottla.http.rest.queue.Acknowledgements;
 import io.ottla.http.rest.queue.QueueStreams;
 import io.ottla.http.rest.queue.Queues;
+import io.ottla.http.rest.search.NewestRecords;
 import io.ottla.http.rest.settings.RestSettings;
-import io.ottla.http.rest.stream.ReaderPool;
+import io.ottla.http.rest.stream.BoundsLookups;
 import io.ottla.http.rest.stream.RecordStreams;
+import io.ottla.http.rest.stream.feed.ReaderPool;
 import io.ottla.http.rest.v2.V2Endpoints;
 import io.ottla.http.rest.v3.ProduceThrottle;
 import io.ottla.http.rest.v3.V3Endpoints;
@@ -55,6 +57,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
     private @Nullable MemberService members;
     private @Nullable Queues queues;
     private @Nullable ReaderPool readers;
+    private @Nullable NewestRecords newest;
     private @Nullable CallerEndpoints callers;
 
     /**
@@ -112,6 +115,10 @@ public final class RestProxy implements RouteSource, AutoCloseable {
         RecordSender sender = new RecordSender(kafka, new TopicDirectory(kafka, Clock.systemUTC()), contracts, system);
         ReaderPool pool = new ReaderPool(kafka.settings());
         readers = pool;
+        BoundsLookups lookups = new BoundsLookups(kafka);
+        RecordStreams topics = new RecordStreams(lookups, pool);
+        NewestRecords searches = new NewestRecords(kafka.settings(), lookups, system);
+        newest = searches;
         MemberService service = members();
         Queues leasing = queues();
         Acknowledgements acknowledgements = new Acknowledgements(leasing, kafka.settings(), system);
@@ -123,15 +130,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
             RecordSender sending = new RecordSender(sender, acting, rights.principal());
             SchemaFormats formats = schemas.limitedTo(rights);
             List<Endpoint> all = new ArrayList<>(V3Endpoints.of(
-                    acting,
-                    sending,
-                    throttle,
-                    new RecordStreams(acting, pool),
-                    service,
-                    leasing,
-                    acknowledgements,
-                    streams,
-                    formats));
+                    acting, sending, throttle, topics, searches, service, leasing, acknowledgements, streams, formats));
             all.addAll(V2Endpoints.of(acting, sending, service, formats));
             return all;
         };
@@ -174,6 +173,9 @@ public final class RestProxy implements RouteSource, AutoCloseable {
         }
         if (readers != null) {
             readers.close();
+        }
+        if (newest != null) {
+            newest.close();
         }
         if (queues != null) {
             queues.close();

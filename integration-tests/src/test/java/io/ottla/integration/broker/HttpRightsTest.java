@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
@@ -475,6 +476,49 @@ class HttpRightsTest extends SecuredHttpNodes {
     }
 
     @Test
+    void aTicketOpensItsStreamOnEveryNodeWithItsUsersRights() throws Exception {
+        String stream = withTicket("alice", "/topics/a-orders/records", "live=false");
+
+        assertThat(status(client, request(1, stream))).isEqualTo(200);
+        assertThat(status(client, request(1, stream + "&from=beginning"))).isEqualTo(401);
+        assertThat(status(client, request(1, withTicket("carol", "/topics/a-orders/records", "live=false"))))
+                .isEqualTo(403);
+        assertThat(status(
+                        client,
+                        request(1, v3 + "/topics/a-orders/records:ticket").POST(HttpRequest.BodyPublishers.noBody())))
+                .isEqualTo(401);
+        expect(403, "carol", "GET " + v3 + "/topics/a-orders/records:newest?key=a", "");
+        expect(404, "alice", "GET " + v3 + "/topics/a-orders/records:newest?key=absent", "");
+    }
+
+    /** The stream's path and query, with a ticket that the second node has issued. */
+    private static String withTicket(String user, String path, String query) {
+        String answer = eventually(2, user, "POST " + v3 + path + ":ticket?" + query, "");
+        return v3 + path + "?" + query + "&ticket=" + answer.replaceFirst(".*\"ticket\":\"([^\"]+).*", "$1");
+    }
+
+    @Test
+    void aRecordThatWasDecodedForOneReaderNeedsTheRightOnItsSubjectForTheNext() throws Exception {
+        grantCarol("TOPIC", "c-shared", "READ");
+        expect(201, "admin", "POST " + v3 + "/topics", "{'topic_name':'c-shared','partitions_count':1}");
+        awaitMetadataOnBothNodes();
+        String path = v3 + "/topics/c-shared/records?value_format=DECODED&limit=1";
+        CompletableFuture<String> first = openStream(() -> events("admin", path));
+        produce("admin", "c-shared", "{'value':{'type':'AVRO','schema':'\\'int\\'','data':4711}}");
+        assertThat(first.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).contains("\"data\":4711");
+
+        assertThat(openStream(() -> events("carol", path + "&from=beginning")).get(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .contains("READ on a subject")
+                .doesNotContain("\"data\":4711");
+    }
+
+    private static HttpRequest events(String user, String path) {
+        return request(1, path)
+                .headers("Authorization", basic(user + ":secret"), "Accept", "text/event-stream")
+                .build();
+    }
+
+    @Test
     @Tag("long")
     void aStreamEndsWithTheReasonWhenItsTokenExpires() throws Exception {
         CompletableFuture<String> lasting = openStream(() -> bearer(3600), "a-orders");
@@ -511,9 +555,13 @@ class HttpRightsTest extends SecuredHttpNodes {
                     .get();
             grant("erin", "TOPIC", "a-orders", "ALL");
             awaitMetadataOnBothNodes();
+            String withTicket = withTicket("erin", "/topics/a-orders/records", "live=true");
             CompletableFuture<String> unaffected = openStream("alice", "a-orders");
             List<CompletableFuture<String>> streams = List.of(
                     openStream("erin", "a-orders"),
+                    openStream(() -> request(1, withTicket)
+                            .header("Accept", "text/event-stream")
+                            .build()),
                     openSocket("erin", "/topics/a-orders/records"),
                     openSocket("erin", "/topics/a-orders/records:produce"));
 

@@ -120,6 +120,11 @@ abstract class SecuredHttpNodes {
         Callable<HttpRequest> request = () -> request(1, v3 + "/topics/" + topic + "/records")
                 .headers("Authorization", authorization.call(), "Accept", "text/event-stream")
                 .build();
+        return openStream(request);
+    }
+
+    /** The same for any request. */
+    static CompletableFuture<String> openStream(Callable<HttpRequest> request) {
         HttpResponse<Stream<String>> response = soon().until(
                         () -> client.send(request.call(), HttpResponse.BodyHandlers.ofLines()),
                         opened -> opened.statusCode() == 200);

@@ -173,6 +173,51 @@ class MemberDeliveryTest {
         assertThat(committed()).isEqualTo(3);
     }
 
+    /** The node has written each of these responses without a sign of trouble, as it does before a proxy that loses them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aListThatItsClientDoesNotConfirmComesAgain(boolean forwarded) throws Exception {
+        RestClient client = (forwarded ? other : owner).client();
+        produce(3, 1);
+        String member = member("me", true);
+        String first = member + "/records?timeout_ms=20000&max_records=1&received=none";
+
+        client.get(first);
+        JsonNode list = client.get(first).json();
+        assertThat(list.findValuesAsText("offset")).containsExactly("0");
+        String second = list.at("/metadata/next").asText().replaceFirst("http://[^/]*", "");
+        client.get(second);
+        assertThat(commit(owner, member + "/records")).isEqualTo(409);
+        list = client.get(second).json();
+        assertThat(list.findValuesAsText("offset")).containsExactly("1");
+        assertThat(committedInGroup()).isEqualTo(1);
+
+        client.delete(member + "?received=" + list.at("/metadata/token").asText());
+        assertThat(committedInGroup()).isEqualTo(2);
+    }
+
+    @Test
+    void aFinishedStreamCountsOnlyUpToTheLastEventIdOfTheNext() {
+        produce(3, 1);
+        String records = member("me", true) + "/records?limit=2";
+
+        assertThat(owner.client()
+                        .get(records, "Accept", "text/event-stream")
+                        .raw()
+                        .body())
+                .startsWith("id: none\n\n");
+        assertThat(owner.client()
+                        .get(records, "Accept", NDJSON, "Last-Event-ID", "none")
+                        .lines())
+                .extracting(line -> line.path("offset").asLong())
+                .containsExactly(0L, 1L);
+        assertThat(owner.client()
+                        .get(records, "Accept", NDJSON, "Last-Event-ID", name + ":0:1")
+                        .lines())
+                .extracting(line -> line.path("offset").asLong())
+                .containsExactly(1L, 2L);
+    }
+
     @Test
     void aCommitAfterARebalanceIsAConflict() {
         produce(1, 1);

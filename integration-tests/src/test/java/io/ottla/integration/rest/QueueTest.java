@@ -193,6 +193,7 @@ class QueueTest {
         try (StreamClient events = StreamClient.open(
                 nodes.httpUrl(1) + queue.records + "?max_records=2&limit=3", "Accept", "text/event-stream")) {
             JsonNode a = events.next();
+            assertThat(events.lastId()).as("the stream's id").matches("1-[0-9a-f-]{36}");
             assertThat(delivery(a) + delivery(events.next())).isEqualTo("a 1b 1");
             assertThat(delivery(queue.leaseOne(1))).isEqualTo("c 1");
             queue.settle(2, a, "accept");
@@ -207,6 +208,19 @@ class QueueTest {
             queue.settle(1, again, "accept");
             queue.produce("e");
             assertThat(delivery(socket.next())).isEqualTo("e 1");
+        }
+    }
+
+    @Test
+    void aStreamIsDrainedByTheIdThatItTellsBeforeItsFirstJob() throws Exception {
+        QueueCalls queue = queue("told", 1);
+
+        try (StreamClient events =
+                StreamClient.open(nodes.httpUrl(1) + queue.records + "?notices=true", "Accept", "text/event-stream")) {
+            String id = events.next().path("stream_id").asText();
+            new RestClient(nodes.httpUrl(2)).post(queue.group + "/streams/" + id + "/drain", "");
+
+            assertThat(events.next()).isNull();
         }
     }
 

@@ -56,7 +56,8 @@ class StreamTest {
             assertThat(stream.values(2)).containsExactly("a", "b");
             produce("live", "c");
             assertThat(stream.values(1)).containsExactly("c");
-            assertThat(stream.lastId()).isEqualTo("0:3");
+            assertThat(all("live", "?live=false&last_event_id=" + stream.lastId()))
+                    .isEmpty();
         }
     }
 
@@ -94,13 +95,14 @@ class StreamTest {
                 .toURL()
                 .openConnection();
         connection.setRequestProperty("Accept", EVENTS);
+        String id;
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8))) {
-            assertThat(lines.readLine()).isEqualTo("id: 0:1");
+            id = lines.readLine().replaceFirst("^id: ", "");
             assertThat(lines.readLine()).isEmpty();
         }
         produce("quiet", "missed");
 
-        try (StreamClient stream = open("quiet", "", "Accept", EVENTS, "Last-Event-ID", "0:1")) {
+        try (StreamClient stream = open("quiet", "", "Accept", EVENTS, "Last-Event-ID", id)) {
             assertThat(stream.values(1)).containsExactly("missed");
         }
     }
@@ -161,7 +163,8 @@ class StreamTest {
                 producer.flush();
 
                 assertThat(whole.values(100)).containsExactlyInAnyOrderElementsOf(values);
-                assertThat(whole.lastId()).isEqualTo("0:26,1:25,2:25,3:25");
+                assertThat(all("grown", "?live=false&last_event_id=" + whole.lastId()))
+                        .isEmpty();
                 producer.send(new ProducerRecord<>("grown", 0, null, "last"));
             }
             assertThat(whole.values(1)).containsExactly("last");

@@ -8,6 +8,7 @@ import io.ottla.multinode.workload.Load;
 import io.ottla.multinode.workload.QueueWorkload;
 import io.ottla.multinode.workload.Upserts;
 import io.ottla.multinode.workload.Workload;
+import io.ottla.multinode.workload.readers.HttpReadersLoad;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -23,6 +24,7 @@ enum Loads {
     TIERED((stage, topic) -> Workload.tiered(stage.cluster(), topic, 3, traffic(stage, true))),
     BALANCER((stage, topic) -> new BalancerLoad(stage.cluster(), topic)),
     QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, traffic(stage, false))),
+    READERS((stage, topic) -> new HttpReadersLoad(stage.cluster(), topic, traffic(stage, true))),
     STREAMS((stage, topic) -> WordCountLoad.start(topic, traffic(stage, false))),
     CONNECT((stage, topic) -> new ConnectLoad(stage.cluster(), stage.unequalNodes(), topic, traffic(stage, false))),
     LINK((stage, topic) -> new CopyLoad.OfLink(stage.cluster(), stage.unequalNodes(), topic, traffic(stage, false))),

@@ -90,11 +90,14 @@ record Plan(int nodes, boolean secured, boolean mixed, boolean eased, List<Chapt
         List<Chapter> chapters = new ArrayList<>(chapters(loads(options.loads().orElse("records")), rounds));
         if (options.chooseNothing()) {
             List<Round> onParts = named(ACTS_ON_PARTS, Optional.empty(), rounds.size() + 1, options.seed());
-            chapters.add(new Chapter(List.of(Loads.TIERED, Loads.QUEUE), onParts));
+            chapters.add(new Chapter(
+                    Form.of(List.of(Loads.TIERED, Loads.QUEUE, Loads.READERS), List.of(Loads.TIERED, Loads.QUEUE)),
+                    onParts));
             if (Form.of(false, true)) {
                 int next = rounds.size() + onParts.size() + 1;
                 chapters.add(new Chapter(
-                        List.of(Loads.STREAMS), named(ACTS_ON_STREAMS, Optional.empty(), next, options.seed())));
+                        List.of(Loads.STREAMS, Loads.READERS),
+                        named(ACTS_ON_STREAMS, Optional.empty(), next, options.seed())));
             }
         }
         boolean secured = Boolean.parseBoolean(given.getProperty("ottla.secured"));

@@ -74,7 +74,9 @@ public enum Capability {
     /** The nodes' own dead letters have their records also under ACLs. Older versions would show them to other readers. */
     GUARDED_DEAD_LETTERS(6),
     /** A user's credential holds the old password for a time. Older versions would refuse that password. */
-    OLD_PASSWORDS(6);
+    OLD_PASSWORDS(6),
+    /** The position of a stream over HTTP is short, and names its topic. Older versions read only lists of offsets. */
+    STREAM_POSITIONS(6);
 
     private final int level;
 

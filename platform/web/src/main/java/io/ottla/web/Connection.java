@@ -1,6 +1,7 @@
 package io.ottla.web;
 
 import java.io.IOException;
+import java.net.StandardSocketOptions;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -24,6 +25,7 @@ final class Connection {
     /** The user whose call a route is working on, or whose response is being sent. */
     private volatile @Nullable String caller;
 
+    private volatile int sendBufferBytes = SendBuffers.SYSTEM_BYTES;
     private volatile boolean upgraded;
     private volatile @Nullable Delivery lastResponse;
 
@@ -56,6 +58,24 @@ final class Connection {
         streaming = principal;
     }
 
+    /** What the kernel may hold for a client that does not read. */
+    int sendBufferBytes() {
+        return sendBufferBytes;
+    }
+
+    /** Shrinks the socket's send buffer, for as long as the connection lasts. */
+    void limitSendBuffer(int bytes) {
+        if (bytes < sendBufferBytes) {
+            try {
+                // Linux doubles the value for its own bookkeeping.
+                channel.setOption(StandardSocketOptions.SO_SNDBUF, bytes / 2);
+                sendBufferBytes = bytes;
+            } catch (IOException closed) {
+                sendBufferBytes = 0;
+            }
+        }
+    }
+
     /** From here on the client sends WebSocket frames, not requests. */
     void upgrade() {
         upgraded = true;
@@ -74,7 +94,7 @@ final class Connection {
     }
 
     boolean isStreaming() {
-        return streamer().isPresent();
+        return streaming != null && isOpen();
     }
 
     Optional<String> streamer() {

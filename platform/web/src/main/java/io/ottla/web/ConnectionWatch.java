@@ -101,10 +101,20 @@ final class ConnectionWatch extends Inet.AbstractSocketOptionV2 {
         if (connections.size() >= maxStreams) {
             connections.values().forEach(other -> other.streamer().ifPresent(owner -> streams.add(owner, 1)));
         }
-        if (streams.hasRoom(principal, 1)) {
+        if (streams.hasRoom(principal, 1) && !connection.isStreaming()) {
+            connection.limitSendBuffer(SendBuffers.forNextStream(sendBufferBytes()));
             connection.startStreaming(principal);
         }
         return connection.isStreaming();
+    }
+
+    /** What the kernel may hold for the open streams. */
+    private long sendBufferBytes() {
+        long bytes = 0;
+        for (Connection connection : connections.values()) {
+            bytes += connection.isStreaming() ? connection.sendBufferBytes() : 0;
+        }
+        return bytes;
     }
 
     /** A user's calls and streams together leave an eighth of the streams' number to others (safety rule X3). */

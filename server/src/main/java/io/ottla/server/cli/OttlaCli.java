@@ -25,6 +25,7 @@ import io.ottla.server.cli.partition.LogSalvageCommand;
 import io.ottla.server.cli.partition.PartitionCommand;
 import io.ottla.server.cli.partition.TransactionCommand;
 import io.ottla.server.cli.profile.ProfileCommand;
+import io.ottla.server.cli.records.GetCommand;
 import io.ottla.server.cli.records.ProduceCommand;
 import io.ottla.server.cli.records.TailCommand;
 import io.ottla.server.cli.schema.SchemaCommand;
@@ -200,6 +201,7 @@ public final class OttlaCli {
     private void addRecordCommands() {
         root.addSubcommand(new ProduceCommand(console));
         root.addSubcommand(new TailCommand(console));
+        root.addSubcommand(new GetCommand(console));
     }
 
     private void addMirrorCommands(OttlaCommand ottla) {

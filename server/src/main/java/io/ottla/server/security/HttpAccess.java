@@ -20,7 +20,7 @@ import io.ottla.web.access.LoginLimit;
 import io.ottla.web.access.OidcSettings;
 import io.ottla.web.access.Sites;
 import io.ottla.web.access.Tls;
-import io.ottla.web.peer.NodeKey;
+import io.ottla.web.peer.PeerNodes;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -54,14 +53,14 @@ public record HttpAccess(Optional<Tls> tls, AccessGate gate) {
      * Reads the settings, and the files that they name.
      *
      * @param advertised the addresses by which clients know the node
-     * @param nodes the key that the nodes of the cluster share
+     * @param peers has the keys that the nodes of the cluster share
      * @throws StartFailure if one of them cannot be used
      */
     public static HttpAccess of(
             ActorSystem<?> system,
             NodeSettings settings,
             AdvertisedAddresses advertised,
-            Supplier<NodeKey> nodes,
+            PeerNodes peers,
             Broker broker,
             PortSecurity security,
             LoginLimit limit) {
@@ -81,7 +80,8 @@ public record HttpAccess(Optional<Tls> tls, AccessGate gate) {
                             settings.broker().findString(TOKENS).map(Path::of),
                             signed(settings.broker()),
                             new Sites(settings.broker().getList(ORIGINS), hosts(settings.broker(), advertised)),
-                            nodes)
+                            () -> peers.callKey(peers.ownId()))
+                    .withTickets(peers::key)
                     .limitedBy(limit);
             gate = signIn(settings.broker()).map(gate::withSignIn).orElse(gate);
             boolean secured = InternalListener.checksRights(settings.broker())

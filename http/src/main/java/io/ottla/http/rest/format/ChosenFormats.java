@@ -14,10 +14,15 @@ public record ChosenFormats(Chosen key, Chosen value) {
     /**
      * A format that the client chose.
      *
-     * @param waits whether reading may wait for the schema registry
+     * @param schemas the caller's, if reading may wait for the schema registry
      * @param reader throws an {@link HttpError} if the data is not of the format, or its schema cannot be had
      */
-    public record Chosen(boolean waits, Function<Written, Decoded> reader) {}
+    public record Chosen(String name, Optional<SchemaFormats> schemas, Function<Written, Decoded> reader) {
+        /** Whether reading may wait for the schema registry. */
+        public boolean waits() {
+            return schemas.isPresent();
+        }
+    }
 
     /** As the query of a call asks for by {@code key_format} and {@code value_format}. */
     public static ChosenFormats of(Call call, SchemaFormats schemas) {
@@ -35,7 +40,7 @@ public record ChosenFormats(Chosen key, Chosen value) {
     }
 
     private static Chosen watched(Chosen format, Runnable action) {
-        return new Chosen(format.waits(), written -> {
+        return new Chosen(format.name(), format.schemas(), written -> {
             try {
                 return format.reader().apply(written);
             } catch (RuntimeException failure) {
@@ -59,17 +64,19 @@ public record ChosenFormats(Chosen key, Chosen value) {
     public static Optional<Chosen> named(String asked, SchemaFormats schemas) {
         String name = asked.toUpperCase(Locale.ROOT);
         if (name.equals("AUTO")) {
-            return Optional.of(new Chosen(false, written -> detect(written.bytes())));
+            return Optional.of(new Chosen(name, Optional.empty(), written -> detect(written.bytes())));
         }
         if (name.equals("DECODED")) {
-            return Optional.of(new Chosen(true, written -> byItsSchema(schemas, written)));
+            return Optional.of(new Chosen(name, Optional.of(schemas), written -> byItsSchema(schemas, written)));
         }
         if (SchemaFormats.TYPES.contains(name)) {
-            return Optional.of(new Chosen(true, written -> schemas.decode(Optional.of(name), written)));
+            return Optional.of(
+                    new Chosen(name, Optional.of(schemas), written -> schemas.decode(Optional.of(name), written)));
         }
         return DataFormat.named(name)
                 .map(format -> new Chosen(
-                        false,
+                        name,
+                        Optional.empty(),
                         written -> format.read(written.bytes())
                                 .orElseThrow(() -> HttpError.coded(
                                         408,

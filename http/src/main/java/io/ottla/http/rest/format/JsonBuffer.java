@@ -28,7 +28,8 @@ public final class JsonBuffer {
         return raw(json, json.length);
     }
 
-    private JsonBuffer raw(byte[] json, int length) {
+    /** Appends the first bytes of finished JSON. */
+    public JsonBuffer raw(byte[] json, int length) {
         makeRoom(length);
         System.arraycopy(json, 0, bytes, size, length);
         size += length;
@@ -81,6 +82,16 @@ public final class JsonBuffer {
     /** How many bytes it holds. */
     public int size() {
         return size;
+    }
+
+    /** Takes the closing brace of an object back, so that another field can follow. */
+    public JsonBuffer reopen() {
+        size--;
+        return this;
+    }
+
+    byte[] copyFrom(int start) {
+        return Arrays.copyOfRange(bytes, start, size);
     }
 
     /** What it holds, without a copy. */

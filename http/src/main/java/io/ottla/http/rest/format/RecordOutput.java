@@ -8,6 +8,7 @@ import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.TooLargeData;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -42,7 +43,14 @@ public final class RecordOutput {
 
     private String secondText = "";
 
-    private RecordOutput(JsonBuffer json) {
+    /** The last record's key and value, as far as they were decoded by a schema. */
+    private final List<Written> bySchema = new ArrayList<>(2);
+
+    /** Whether a schema that is imported later may change the last record's output. */
+    private boolean lacksSchema;
+
+    /** An output that appends to this buffer. */
+    public RecordOutput(JsonBuffer json) {
         this.json = json;
     }
 
@@ -86,7 +94,33 @@ public final class RecordOutput {
         return (int) Math.min(bytes, MAX_EXPECTED_BYTES);
     }
 
+    /**
+     * Appends a record that other readers may have encoded already.
+     *
+     * @throws HttpError if the schema registry does not answer, or the caller may not read the schema
+     */
+    public void write(ChosenFormats format, SharedRecord shared) {
+        SharedRecord.Encoding known = shared.encoding(format);
+        if (known != null) {
+            for (Written decoded : known.bySchema()) {
+                (decoded.key() ? format.key() : format.value())
+                        .schemas()
+                        .orElseThrow()
+                        .requireReadable(decoded);
+            }
+            json.raw(known.json());
+            return;
+        }
+        int start = json.size();
+        write(format, shared.record());
+        if (!lacksSchema && shared.hasRoomFor(json.size() - start)) {
+            shared.keep(format, json.copyFrom(start), List.copyOf(bySchema));
+        }
+    }
+
     private void write(ChosenFormats format, ConsumerRecord<byte[], byte[]> record) {
+        bySchema.clear();
+        lacksSchema = false;
         if (!topic.equals(record.topic())) {
             topic = record.topic();
             start = new JsonBuffer(FRAME_BYTES)
@@ -162,6 +196,7 @@ public final class RecordOutput {
             if (!SchemaFormats.isBadRecord(refused)) {
                 throw refused;
             }
+            lacksSchema |= chosen.waits();
             writeError(refused.code(), refused.reason(), bytes.length).raw(",\"bytes\":");
             writeBase64(bytes).raw("}");
         }
@@ -190,6 +225,9 @@ public final class RecordOutput {
         }
         Decoded decoded = asked.reader().apply(written);
         decodedBytes += decoded.content().length;
+        if (SchemaFormats.TYPES.contains(decoded.type())) {
+            bySchema.add(written);
+        }
         return decoded;
     }
 }

@@ -36,6 +36,9 @@ public interface SchemaFormats {
     /** The data in a key or value of the registry's wire format. Without a type, its schema may be of any. */
     Decoded decode(Optional<String> type, Written written);
 
+    /** Refuses with 403 unless the caller may read the schema of data that {@link #decode} has decoded for somebody. */
+    default void requireReadable(Written written) {}
+
     /** The same formats, which refuse data of which a part would be dropped. */
     default SchemaFormats strict() {
         return this;

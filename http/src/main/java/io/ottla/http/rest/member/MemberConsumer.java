@@ -24,6 +24,7 @@ import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +39,9 @@ public final class MemberConsumer implements GroupClient {
     private static final long MAX_RESPONSE_BYTES = RecordLimit.inBatchOf(0) / 4;
     /** How often a waiting read checks for its client, for memory and for new partitions. */
     private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
+
+    /** What a client sends that has received no list yet. */
+    public static final String NO_TOKEN = "none";
 
     private static final int RESETS_UNTIL_WARNING = 3;
     private static final Duration LAST_COMMIT_TIMEOUT = Duration.ofSeconds(5);
@@ -54,6 +58,12 @@ public final class MemberConsumer implements GroupClient {
 
     /** What the client of the latest stream had received before it began. */
     private final Map<TopicPartition, Long> receivedBefore = new HashMap<>();
+
+    /** The token of the latest list. */
+    private String token = NO_TOKEN;
+
+    /** Whether the client says what it has received. The connection is then no evidence. */
+    private boolean confirms;
 
     private int resets;
     /** Partitions whose given-out records can no longer be committed, and have not come again. */
@@ -103,12 +113,26 @@ public final class MemberConsumer implements GroupClient {
         settle();
         autoCommit();
         last = receipt;
+        token = Uuid.randomUuid().toString();
         ReadMemory.Account response =
                 memory.account(Caller.principal(descriptor().creator()));
         try {
             return take(receipt, response, wait, maxRecords, maxBytes);
         } finally {
             receipt.local().finished().thenRun(() -> response.set(0));
+        }
+    }
+
+    /** The token by which the client confirms the latest list. */
+    public String token() {
+        return token;
+    }
+
+    /** The client has received the list with this token, and no later one. Call it before a read, a commit or a deletion. */
+    public void received(String lastToken) {
+        confirms = true;
+        if (streamLeft < 0 && last != null && lastToken.equals(token)) {
+            given.confirm(given.next());
         }
     }
 
@@ -125,10 +149,14 @@ public final class MemberConsumer implements GroupClient {
      * Starts a stream at the first uncommitted record, and ends the previous stream.
      *
      * @param limit the number of records after which it ends
-     * @param received the offsets up to which the client says that it has received the previous stream
+     * @param lastEvent the offsets up to which the client has received the previous stream, if it says so
      */
-    public void beginStream(Receipt receipt, long limit, Map<TopicPartition, Long> received) {
+    public void beginStream(Receipt receipt, long limit, Optional<Map<TopicPartition, Long>> lastEvent) {
+        Map<TopicPartition, Long> received = lastEvent.orElse(Map.of());
         given.confirm(received);
+        if (lastEvent.isPresent() && streamLeft >= 0) {
+            rewind(given.unconfirmed());
+        }
         settle();
         autoCommit();
         rewind(given.first());
@@ -181,8 +209,8 @@ public final class MemberConsumer implements GroupClient {
         if (!complete) {
             throw HttpError.coded(
                     MemberErrors.CONFLICT,
-                    "Not all records were committed, because a response broke off, the group rebalanced or a node"
-                            + " failed; read them again, or name the offsets to commit");
+                    "Not all records were committed, because a response broke off or was not confirmed by received=, the group"
+                            + " rebalanced or a node failed; read them again, or name the offsets to commit");
         }
     }
 
@@ -305,7 +333,8 @@ public final class MemberConsumer implements GroupClient {
     /** Confirms the records of the previous response, or rewinds to them and returns false. */
     private boolean settle() {
         Receipt previous = last;
-        if (previous != null && streamLeft <= 0 && !given.unconfirmed().isEmpty() && wasReceived(previous)) {
+        boolean isComplete = streamLeft == 0 || (streamLeft < 0 && !confirms);
+        if (previous != null && isComplete && !given.unconfirmed().isEmpty() && wasReceived(previous)) {
             given.confirm(given.next());
         }
         Map<TopicPartition, Long> undelivered = given.unconfirmed();

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
@@ -140,14 +141,24 @@ public final class MemberService implements AutoCloseable {
 
     /** Deletes a member. */
     public CompletionStage<HttpResponse> delete(Call call, MemberId id, Supplier<HttpResponse> answer) {
-        return route(
-                new Routed(
-                        call,
-                        id,
-                        ByteString.emptyByteString(),
-                        false,
-                        () -> ownership.delete(id).thenApply(removed -> answer.get())),
-                1);
+        return delete(call, id, consumer -> {}, answer);
+    }
+
+    /** The same, after a last action on the thread of a member that runs. */
+    public CompletionStage<HttpResponse> delete(
+            Call call, MemberId id, Consumer<MemberConsumer> before, Supplier<HttpResponse> answer) {
+        Function<GroupClient, CompletionStage<Boolean>> last = client -> {
+            if (client instanceof MemberConsumer consumer) {
+                before.accept(consumer);
+            }
+            return CompletableFuture.completedFuture(true);
+        };
+        Supplier<CompletionStage<HttpResponse>> here = () -> {
+            // The member takes its messages in order. One that does not run has nothing to commit.
+            var unused = members.execute(id, false, last);
+            return ownership.delete(id).thenApply(removed -> answer.get());
+        };
+        return route(new Routed(call, id, ByteString.emptyByteString(), false, here), 1);
     }
 
     /** Runs one step of a stream; empty if the member no longer runs on this node. */

@@ -167,6 +167,16 @@ public final class RegistryFormats implements SchemaFormats {
         }
     }
 
+    @Override
+    public void requireReadable(Written written) {
+        if (rights.authority().enforcesAcls()) {
+            SubjectRights.requireSchema(
+                    rights,
+                    registry.seen(),
+                    choice.namedIn(written.framed(), written.subject()).schema());
+        }
+    }
+
     static Optional<SchemaVersion> byGuid(SchemaRegistry registry, UUID guid) {
         return Lookups.byGuid(registry.seen(), guid).or(() -> ask(registry, image -> Lookups.byGuid(image, guid)));
     }

@@ -14,13 +14,10 @@ public interface EventIds {
         return Optional.empty();
     }
 
-    /** For how many partitions the stream keeps a position of its own. */
-    default int partitions() {
-        return 0;
-    }
-
     /** The id with which a call resumes, if it has one. */
     static Optional<String> last(Call call) {
-        return call.header("Last-Event-ID").filter(id -> !id.isBlank()).or(() -> call.query("last_event_id"));
+        return call.header("Last-Event-ID")
+                .filter(id -> !id.isBlank())
+                .or(() -> call.query("last_event_id").filter(id -> !id.isBlank()));
     }
 }

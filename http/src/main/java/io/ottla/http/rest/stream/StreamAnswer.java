@@ -2,13 +2,8 @@ package io.ottla.http.rest.stream;
 
 import akka.NotUsed;
 import akka.http.javadsl.model.AttributeKeys;
-import akka.http.javadsl.model.ContentType;
-import akka.http.javadsl.model.ContentTypes;
-import akka.http.javadsl.model.HttpCharsets;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
-import akka.http.javadsl.model.MediaType;
-import akka.http.javadsl.model.MediaTypes;
 import akka.http.javadsl.model.headers.CacheControl;
 import akka.http.javadsl.model.headers.CacheDirectives;
 import akka.http.javadsl.model.headers.RawHeader;
@@ -26,12 +21,12 @@ import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.ReadMemory;
 import io.ottla.web.AkkaStages;
 import io.ottla.web.Caller;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.StreamGuard;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,8 +39,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Streams records as server-sent events, JSON lines or WebSocket messages, as the client requests. */
 public final class StreamAnswer {
-    private static final ContentType EVENTS = type("text", "event-stream");
-    private static final ContentType LINES = type("application", "x-ndjson");
+    /** The query parameter by which a client asks for elements other than records. */
+    public static final String NOTICES = "notices";
+
     private static final int EVENTS_PER_CHUNK = 32;
     private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(15);
     private static final ByteString EVENT_COMMENT = ByteString.fromString(":\n\n");
@@ -112,20 +108,20 @@ public final class StreamAnswer {
     }
 
     /**
-     * The answer.
+     * The answer of a member of a consumer group.
      *
      * @param memory counts the large records that wait for the client
-     * @param positions how far the client has got before the first record; empty if events are to have no ids
-     * @param format how records are told
+     * @param ids empty if events are to have none
      * @param records what comes, some records at a time
      */
     public static HttpResponse of(
             Call call,
             ReadMemory memory,
-            Optional<EventIds> positions,
+            Optional<EventIds> ids,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return answer(call, memory, positions, format, records, false, NO_DIALOGUE);
+        List<ByteString> opening = opening(call, ids.flatMap(EventIds::first));
+        return answer(call, memory, 0, frames(call, opening, ids, format, records), false, NO_DIALOGUE);
     }
 
     /** An answer without event ids. If the records fail with an {@link HttpError}, that error is its last element. */
@@ -134,38 +130,46 @@ public final class StreamAnswer {
             ReadMemory memory,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return answering(call, memory, format, records, NO_DIALOGUE);
+        List<ByteString> opening = opening(call, Optional.empty());
+        return answer(call, memory, 0, frames(call, opening, Optional.empty(), format, records), true, NO_DIALOGUE);
     }
 
-    /** The same, where the texts that a client sends on a WebSocket may get answers among the records. */
-    public static HttpResponse answering(
+    /** The same for a queue. It tells its id first, and the texts that a client sends on a WebSocket may get answers among the records. */
+    public static HttpResponse ofQueue(
             Call call,
             ReadMemory memory,
+            String streamId,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records,
             Dialogue dialogue) {
-        return answer(call, memory, Optional.empty(), format, records, true, dialogue);
+        List<ByteString> opening = ReadQuery.flag(call, NOTICES, false)
+                ? List.of(StreamKind.of(call)
+                        .notice("stream", Optional.of(streamId), Json.object().put("stream_id", streamId)))
+                : opening(call, Optional.of(streamId));
+        return answer(call, memory, 0, frames(call, opening, Optional.empty(), format, records), true, dialogue);
+    }
+
+    /** The answer with these chunks, or on a WebSocket these messages, of a stream with a position in so many partitions. */
+    static HttpResponse ofFrames(Call call, ReadMemory memory, int partitions, Source<ByteString, NotUsed> frames) {
+        return answer(call, memory, partitions, frames, false, NO_DIALOGUE);
     }
 
     private static HttpResponse answer(
             Call call,
             ReadMemory memory,
-            Optional<EventIds> positions,
-            ChosenFormats format,
-            Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records,
+            int partitions,
+            Source<ByteString, NotUsed> frames,
             boolean explains,
             Dialogue dialogue) {
-        var limited = limited(
-                call, weighed(call, memory, positions.map(EventIds::partitions).orElse(0), records));
-        call.reserveStream();
         UnsentChunks unsent = new UnsentChunks(memory.account(Caller.principal(call.caller())));
+        Source<ByteString, NotUsed> counted =
+                weighed(call, memory, partitions, frames).map(unsent::rendered);
+        call.reserveStream();
 
         Optional<WebSocketUpgrade> upgrade = call.request().getAttribute(AttributeKeys.webSocketUpgrade);
         if (upgrade.isPresent()) {
-            Source<Message, NotUsed> texts = limited.mapConcat(some -> some)
-                    .via(Rendering.each(call, format, record -> unsent.rendered(RecordOutput.one(format, record))))
-                    .via(unsent.messages())
-                    .concatLazy(Source.lazySource(dialogue::ending));
+            Source<Message, NotUsed> texts =
+                    counted.via(unsent.messages()).concatLazy(Source.lazySource(dialogue::ending));
             Source<Message, NotUsed> messages = explains ? StreamGuard.explainedMessages(texts) : texts;
             Source<Message, ?> tracked = call.exchange().delivery().track(messages.via(StreamGuard.messages(call)));
             return upgrade.get()
@@ -176,20 +180,16 @@ public final class StreamAnswer {
                                     .toList())
                             .merge(tracked, true));
         }
-        MediaType preferred = call.preferred(List.of(LINES.mediaType(), EVENTS.mediaType()))
-                .orElseThrow(() -> HttpError.of(406, "HTTP 406 Not Acceptable"));
-        boolean asEvents = preferred.equals(EVENTS.mediaType());
-        Source<ByteString, NotUsed> bytes = (asEvents
-                        ? events(call, format, positions, limited)
-                        : lines(call, format, limited))
-                .map(unsent::rendered)
-                .keepAlive(SIGN_OF_LIFE, () -> asEvents ? EVENT_COMMENT : EMPTY_LINE);
+        boolean asEvents = StreamKind.of(call) == StreamKind.EVENTS;
+        Source<ByteString, NotUsed> bytes =
+                counted.keepAlive(SIGN_OF_LIFE, () -> asEvents ? EVENT_COMMENT : EMPTY_LINE);
         Source<ByteString, NotUsed> chunks = explains ? StreamGuard.explained(bytes, asEvents) : bytes;
         return HttpResponse.create()
                 .addHeader(CacheControl.create(CacheDirectives.NO_CACHE))
                 // With nginx's default buffering, a leased job would wait in the proxy.
                 .addHeader(RawHeader.create("X-Accel-Buffering", "no"))
-                .withEntity(HttpEntities.createChunked(asEvents ? EVENTS : LINES, chunks.via(unsent.pieces())));
+                .withEntity(HttpEntities.createChunked(
+                        asEvents ? StreamKind.EVENTS_TYPE : StreamKind.LINES_TYPE, chunks.via(unsent.pieces())));
     }
 
     /** Counts the stream in the node's memory while it runs (safety rule X1). */
@@ -220,27 +220,33 @@ public final class StreamAnswer {
                 : message.asBinaryMessage().getStreamedData().mapConcat(bytes -> List.<String>of());
     }
 
-    private static Source<ByteString, NotUsed> events(
-            Call call,
-            ChosenFormats format,
-            Optional<EventIds> positions,
-            Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        // A browser keeps the id of a block without data, and tells its page nothing of that block.
-        ByteString opening = positions
-                .flatMap(EventIds::first)
-                .map(id -> ByteString.fromString("id: " + id + "\n\n"))
-                .orElse(EVENT_COMMENT);
-        return records.mapConcat(StreamAnswer::groups)
-                .via(Rendering.each(
-                        call,
-                        format,
-                        some -> RecordOutput.all(format, some, record -> eventHead(positions, record), "\n\n")))
-                .prepend(Source.single(opening));
+    private static List<ByteString> opening(Call call, Optional<String> id) {
+        return StreamKind.of(call) == StreamKind.EVENTS
+                ? List.of(id.map(StreamKind::idAlone).orElse(EVENT_COMMENT))
+                : List.of();
     }
 
-    private static Source<ByteString, NotUsed> lines(
-            Call call, ChosenFormats format, Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return records.via(Rendering.each(call, format, some -> RecordOutput.all(format, some, record -> "", "\n")));
+    private static Source<ByteString, NotUsed> frames(
+            Call call,
+            List<ByteString> opening,
+            Optional<EventIds> ids,
+            ChosenFormats format,
+            Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
+        var limited = limited(call, records);
+        Source<ByteString, NotUsed> frames = switch (StreamKind.of(call)) {
+            case EVENTS ->
+                limited.mapConcat(StreamAnswer::groups)
+                        .via(Rendering.each(
+                                call,
+                                format,
+                                some -> RecordOutput.all(format, some, record -> eventHead(ids, record), "\n\n")));
+            case LINES ->
+                limited.via(Rendering.each(call, format, some -> RecordOutput.all(format, some, record -> "", "\n")));
+            case SOCKET ->
+                limited.mapConcat(some -> some)
+                        .via(Rendering.each(call, format, record -> RecordOutput.one(format, record)));
+        };
+        return opening.isEmpty() ? frames : frames.prepend(Source.from(opening));
     }
 
     private static String eventHead(Optional<EventIds> positions, ConsumerRecord<byte[], byte[]> record) {
@@ -268,11 +274,6 @@ public final class StreamAnswer {
     }
 
     private record Limited(List<ConsumerRecord<byte[], byte[]>> records, boolean isLast) {}
-
-    private static ContentType type(String main, String sub) {
-        return ContentTypes.create(
-                MediaTypes.customWithFixedCharset(main, sub, HttpCharsets.UTF_8, new HashMap<>(), false));
-    }
 
     /** An id grows with the number of partitions, so only a few events are rendered at a time. */
     private static <T> List<List<T>> groups(List<T> all) {

@@ -1,4 +1,4 @@
-/** Topics as streaming responses. A few consumers serve any number of streams, at the pace of each. */
+/** Records as streaming responses: server-sent events, JSON lines and WebSocket messages. */
 @NullMarked
 package io.ottla.http.rest.stream;
 

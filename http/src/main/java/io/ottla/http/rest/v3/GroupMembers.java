@@ -1,7 +1,9 @@
 package io.ottla.http.rest.v3;
 
 import akka.NotUsed;
+import akka.http.javadsl.model.HttpCharsets;
 import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.Query;
 import akka.http.javadsl.model.headers.Location;
 import akka.japi.Pair;
 import akka.stream.javadsl.Source;
@@ -28,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,6 +47,7 @@ import org.apache.kafka.common.acl.AclOperation;
 record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats schemas) {
     private static final String MEMBERS = "/v3/clusters/{cluster_id}/consumer-groups/{consumer_group_id}/members";
     private static final String MEMBER = MEMBERS + "/{member_name}";
+    private static final String RECEIVED = "received";
     private static final long DEFAULT_WAIT_MILLIS = 1_000;
     private static final long MAX_WAIT_MILLIS = 50_000;
     private static final long DEFAULT_RECORDS = 500;
@@ -63,15 +67,25 @@ record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats 
                 Endpoint.delete(
                                 MEMBER,
                                 "End a member",
-                                cluster.in((call, links) -> members.delete(call, id(call), () -> Json.empty(204))))
+                                cluster.in((call, links) -> members.delete(
+                                        call, id(call), consumer -> confirm(call, consumer), () -> Json.empty(204))))
+                        .asking(RECEIVED)
                         .with(204),
                 Endpoint.get(MEMBER + "/records", "Read on, once or as a stream", reading())
-                        .asking("timeout_ms", "max_records", "max_bytes", "limit", "key_format", "value_format")
+                        .asking(
+                                "timeout_ms",
+                                "max_records",
+                                "max_bytes",
+                                "limit",
+                                "key_format",
+                                "value_format",
+                                RECEIVED)
                         .answering("KafkaRecordList"),
                 Endpoint.post(
                                 MEMBER + "/offsets",
                                 "Commit what was given out, or these offsets to be read next",
                                 committing())
+                        .asking(RECEIVED)
                         .taking("CommitRequest")
                         .with(204));
     }
@@ -94,22 +108,34 @@ record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats 
     private Handler reading() {
         return cluster.in((call, links) -> {
             ChosenFormats format = ChosenFormats.of(call, schemas);
-            return members.read(
-                    call,
-                    id(call),
-                    MemberConsumer.class,
-                    (consumer, receipt) -> StreamAnswer.isWanted(call)
-                            ? stream(call, format, consumer, receipt)
-                            : page(call, links, format, consumer, receipt));
+            return members.read(call, id(call), MemberConsumer.class, (consumer, receipt) -> {
+                confirm(call, consumer);
+                return StreamAnswer.isWanted(call)
+                        ? stream(call, format, consumer, receipt)
+                        : page(call, links, format, consumer, receipt);
+            });
         });
     }
 
     private Handler committing() {
         return cluster.in((call, links) -> call.body()
                 .thenCompose(bytes -> members.at(call, id(call), bytes, consumer -> {
+                    confirm(call, consumer);
                     commit(call, consumer, bytes);
                     return CompletableFuture.completedFuture(Json.empty(204));
                 })));
+    }
+
+    private static void confirm(Call call, MemberConsumer consumer) {
+        call.query(RECEIVED).ifPresent(consumer::received);
+    }
+
+    /** The same read, which confirms this token. */
+    private static String nextRead(Call call, String recordsUrl, String token) {
+        Map<String, String> query =
+                new TreeMap<>(call.request().getUri().query().toMap());
+        query.put(RECEIVED, token);
+        return recordsUrl + "?" + Query.create(query).render(HttpCharsets.UTF_8);
     }
 
     /** Starts with the first uncommitted record. Ends with the next read of the member, or when the member moves. */
@@ -124,11 +150,11 @@ record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats 
         HttpResponse response = StreamAnswer.of(
                 call,
                 cluster.readMemory(),
-                autoCommit ? Optional.of(new MemberPositions()) : Optional.empty(),
+                autoCommit ? Optional.of(new MemberPositions(call)) : Optional.empty(),
                 format,
                 records.filter(some -> !some.isEmpty()));
         consumer.beginStream(
-                receipt, StreamAnswer.limit(call), autoCommit ? MemberPositions.receivedBy(call) : Map.of());
+                receipt, StreamAnswer.limit(call), autoCommit ? MemberPositions.receivedBy(call) : Optional.empty());
         return response;
     }
 
@@ -141,7 +167,12 @@ record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats 
                 (int) bounded(call, "max_records", DEFAULT_RECORDS, 1, MAX_RECORDS),
                 bounded(call, "max_bytes", MAX_BYTES, 1, MAX_BYTES));
         try {
-            return RecordPage.response("KafkaRecord", recordsUrl(links, id(call)), format, records);
+            String self = recordsUrl(links, id(call));
+            ObjectNode list = Resources.list("KafkaRecord", self, List.of());
+            list.withObjectProperty("metadata")
+                    .put("next", nextRead(call, self, consumer.token()))
+                    .put("token", consumer.token());
+            return RecordPage.response(list, format, records);
         } catch (RuntimeException failure) {
             consumer.takeBack(records);
             throw failure;

@@ -1,9 +1,11 @@
 package io.ottla.http.rest.v3;
 
+import io.ottla.http.rest.member.MemberConsumer;
 import io.ottla.http.rest.stream.EventIds;
 import io.ottla.web.endpoint.Call;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +19,18 @@ final class MemberPositions implements EventIds {
 
     private final Map<String, Long> next = new TreeMap<>();
 
+    private final boolean resumes;
+
+    MemberPositions(Call call) {
+        resumes = EventIds.last(call).isPresent();
+    }
+
+    /** A browser that has got no record then says so when it comes back. */
+    @Override
+    public Optional<String> first() {
+        return resumes ? Optional.empty() : Optional.of(MemberConsumer.NO_TOKEN);
+    }
+
     @Override
     public String after(ConsumerRecord<?, ?> record) {
         next.put(record.topic() + ":" + record.partition(), record.offset() + 1);
@@ -25,10 +39,14 @@ final class MemberPositions implements EventIds {
                 .collect(Collectors.joining(","));
     }
 
-    /** The offsets in the call's last event id. Entries of another form confirm nothing. */
-    static Map<TopicPartition, Long> receivedBy(Call call) {
+    /** The offsets in the call's last event id, if it has one. Entries of another form confirm nothing. */
+    static Optional<Map<TopicPartition, Long>> receivedBy(Call call) {
+        return EventIds.last(call).map(MemberPositions::offsets);
+    }
+
+    private static Map<TopicPartition, Long> offsets(String id) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (String text : EventIds.last(call).orElse("").split(",")) {
+        for (String text : id.split(",", -1)) {
             Matcher entry = ENTRY.matcher(text);
             if (entry.matches()) {
                 offsets.put(

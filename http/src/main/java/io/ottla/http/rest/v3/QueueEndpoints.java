@@ -64,7 +64,14 @@ record QueueEndpoints(
                         GROUP + "/topics/{topic_name}/records",
                         "Lease records of a queue, once or as a stream",
                         onceStarted(cluster.in(this::lease)))
-                .asking("timeout_ms", "max_records", Verdicts.LEASE_MS, "limit", "key_format", "value_format")
+                .asking(
+                        "timeout_ms",
+                        "max_records",
+                        Verdicts.LEASE_MS,
+                        "limit",
+                        "key_format",
+                        "value_format",
+                        StreamAnswer.NOTICES)
                 .answering("KafkaLeasedRecordList"));
         all.add(Endpoint.post(
                         GROUP + "/acknowledgements",
@@ -125,11 +132,13 @@ record QueueEndpoints(
         delivery.finished().whenComplete((state, failure) -> worker.close());
         Executor elsewhere = call.system().executionContext();
         if (StreamAnswer.isWanted(call)) {
+            String id = streams.open(worker, delivery.finished());
             return queues.join(worker)
                     .thenApplyAsync(
-                            joined -> StreamAnswer.answering(
+                            joined -> StreamAnswer.ofQueue(
                                             call,
                                             cluster.readMemory(),
+                                            id,
                                             format,
                                             records(worker, limit),
                                             new StreamAnswer.Dialogue(
@@ -137,7 +146,7 @@ record QueueEndpoints(
                                                     () -> worker.isDraining()
                                                             ? Optional.of(DRAINED)
                                                             : Optional.empty()))
-                                    .addHeader(RawHeader.create(STREAM_ID, streams.open(worker, delivery.finished()))),
+                                    .addHeader(RawHeader.create(STREAM_ID, id)),
                             elsewhere);
         }
         String self = links.url("share-groups", queue.group(), "topics", queue.topic(), "records");

@@ -4,6 +4,7 @@ import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.RecordOutput;
 import io.ottla.web.Json;
@@ -20,7 +21,12 @@ final class RecordPage {
     /** The answer. The records are not parsed again, which would fail for one that is nested to the limit. */
     static HttpResponse response(
             String kind, String self, ChosenFormats format, List<ConsumerRecord<byte[], byte[]>> records) {
-        byte[] empty = Json.bytes(Resources.list(kind, self, List.of()));
+        return response(Resources.list(kind, self, List.of()), format, records);
+    }
+
+    /** The same in this empty list. */
+    static HttpResponse response(ObjectNode list, ChosenFormats format, List<ConsumerRecord<byte[], byte[]>> records) {
+        byte[] empty = Json.bytes(list);
         ByteString body = ByteString.fromArrayUnsafe(empty)
                 .dropRight(END.size())
                 .concat(RecordOutput.all(format, records, record -> "", ",").dropRight(1))

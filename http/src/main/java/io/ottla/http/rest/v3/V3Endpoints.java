@@ -7,6 +7,7 @@ import io.ottla.http.rest.member.MemberService;
 import io.ottla.http.rest.queue.Acknowledgements;
 import io.ottla.http.rest.queue.QueueStreams;
 import io.ottla.http.rest.queue.Queues;
+import io.ottla.http.rest.search.NewestRecords;
 import io.ottla.http.rest.stream.RecordStreams;
 import io.ottla.web.endpoint.Endpoint;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class V3Endpoints {
             RecordSender sender,
             ProduceThrottle throttle,
             RecordStreams streams,
+            NewestRecords newest,
             MemberService members,
             Queues queues,
             Acknowledgements acknowledgements,
@@ -30,7 +32,7 @@ public final class V3Endpoints {
         ClusterAccess cluster = new ClusterAccess(kafka);
         TopicEndpoints topics = new TopicEndpoints(cluster);
         GroupAccess groups = new GroupAccess(cluster);
-        return Stream.of(
+        List<Endpoint> all = Stream.of(
                         new ClusterEndpoints(cluster).endpoints(),
                         topics.endpoints(),
                         new ConfigEndpoints(cluster).endpoints(),
@@ -41,11 +43,13 @@ public final class V3Endpoints {
                         new AclEndpoints(cluster).endpoints(),
                         RecordSender.needingWrite(
                                 new ProduceEndpoints(cluster, sender, schemas, kafka.settings(), throttle).endpoints()),
-                        new ReadEndpoints(cluster, streams, schemas).endpoints(),
+                        new ReadEndpoints(cluster, streams, newest, schemas).endpoints(),
                         new GroupMembers(cluster, members, schemas).endpoints(),
                         new ShareGroupMembers(cluster, members, schemas).endpoints(),
                         new QueueEndpoints(cluster, queues, acknowledgements, queueStreams, schemas).endpoints())
                 .flatMap(List::stream)
+                .toList();
+        return Stream.concat(all.stream(), new TicketEndpoints(cluster).endpointsFor(all))
                 .toList();
     }
 }

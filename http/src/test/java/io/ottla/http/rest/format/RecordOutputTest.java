@@ -60,7 +60,11 @@ class RecordOutputTest {
     void smallRecordsExpandOnlyToTheLimitTogether() {
         JsonNode large = TextNode.valueOf("x".repeat((int) (DecodeLimit.OF_NODE.bytes() * 0.6)));
         ChosenFormats expanding = new ChosenFormats(
-                DETECTED.key(), new ChosenFormats.Chosen(true, written -> new Decoded("AVRO", Json.bytes(large))));
+                DETECTED.key(),
+                new ChosenFormats.Chosen(
+                        "AVRO",
+                        Optional.of(refusing(HttpError.of(500, "not asked"))),
+                        written -> new Decoded("AVRO", Json.bytes(large))));
 
         ByteString output =
                 RecordOutput.all(expanding, Collections.nCopies(3, record(0, null, new byte[1])), record -> "", "\n");
@@ -68,6 +72,31 @@ class RecordOutputTest {
         assertThat(output.size())
                 .isBetween(2 * large.asText().length(), 3 * large.asText().length());
         assertThat(output.takeRight(300).utf8String()).contains("41301", "read fewer records", "\"bytes\":\"AA==\"");
+    }
+
+    @Test
+    void aSharedRecordIsEncodedOnceForEachFormatUntilItIsNoLongerShared() {
+        List<String> encoded = new ArrayList<>();
+        SharedRecord shared = new SharedRecord(record(0, null, bytes("text")));
+        shared.share();
+        JsonBuffer json = new JsonBuffer(0);
+
+        for (String name : List.of("STRING", "BINARY", "STRING", "BINARY", "unshare", "STRING", "STRING")) {
+            if (name.equals("unshare")) {
+                shared.unshare();
+                continue;
+            }
+            ChosenFormats.Chosen counting = new ChosenFormats.Chosen(name, Optional.empty(), written -> {
+                encoded.add(name);
+                return new Decoded(name, written.bytes());
+            });
+            new RecordOutput(json).write(new ChosenFormats(DETECTED.key(), counting), shared);
+            json.raw("\n");
+        }
+
+        assertThat(encoded).containsExactly("STRING", "BINARY", "STRING", "STRING");
+        assertThat(json.result().utf8String().lines().map(line -> line.contains("\"text\"")))
+                .containsExactly(true, false, true, false, true, true);
     }
 
     @Test

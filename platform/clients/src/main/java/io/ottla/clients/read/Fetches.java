@@ -143,6 +143,10 @@ final class Fetches {
             FetchRequest.PartitionData request,
             FetchResponseData.@Nullable PartitionData answer,
             BrokerFetches broker) {
+        if (!leaders.accepts(partition.id.topic(), leader.topicId())) {
+            broker.endSession();
+            return;
+        }
         if (answer == null) {
             // A session leaves a partition out whose end it has told before.
             if (partition.end.isEmpty()) {

@@ -18,6 +18,7 @@ import java.util.function.ObjLongConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InterruptException;
 
 /** The {@link RecordReader} of a cluster. */
@@ -59,10 +60,16 @@ public final class FetchingReader implements RecordReader {
     }
 
     @Override
+    public void expect(String topic, Uuid id) {
+        fetches.leaders.expect(topic, id);
+    }
+
+    @Override
     public void remove(Collection<TopicPartition> partitions) {
         for (TopicPartition partition : List.copyOf(partitions)) {
             Optional.ofNullable(fetches.partitions.remove(partition)).ifPresent(fetches::drop);
         }
+        fetches.leaders.expectOnly(fetches.partitions.keySet());
         if (fetches.partitions.isEmpty()) {
             var unused = fetches.takeFailure();
         }
@@ -179,8 +186,8 @@ public final class FetchingReader implements RecordReader {
     }
 
     @Override
-    public int partitionCount(String topic, Duration maxAge) {
-        return fetches.leaders.partitionCount(topic, maxAge.toMillis(), nowMs());
+    public int partitionCount(String topic) {
+        return fetches.leaders.partitionCount(topic, nowMs());
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -32,9 +33,11 @@ final class Leaders {
 
     private final BrokerConnections connections;
     private final Consumer<KafkaException> refused;
+    private final Map<String, Uuid> expected = new HashMap<>();
     private Map<TopicPartition, Leader> known = Map.of();
-    private Map<String, Integer> misses = Map.of();
+    private Map<String, Integer> misses = new HashMap<>();
     private Map<String, Integer> partitionCounts = Map.of();
+    private Map<String, Uuid> ids = Map.of();
 
     /** When the cluster was asked for the counts. */
     private long countedMs = Long.MIN_VALUE;
@@ -62,8 +65,26 @@ final class Leaders {
     @Nullable
     Leader of(TopicPartition partition) {
         Leader leader = known.get(partition);
-        doubts |= leader == null;
-        return leader;
+        boolean fits = leader != null && accepts(partition.topic(), leader.topicId());
+        doubts |= !fits;
+        return fits ? leader : null;
+    }
+
+    void expect(String topic, Uuid id) {
+        if (!id.equals(expected.put(topic, id))) {
+            misses.remove(topic);
+        }
+    }
+
+    /** Forgets the ids of the topics that are no longer read. */
+    void expectOnly(Collection<TopicPartition> read) {
+        if (!expected.isEmpty()) {
+            expected.keySet().retainAll(read.stream().map(TopicPartition::topic).collect(Collectors.toSet()));
+        }
+    }
+
+    boolean accepts(String topic, Uuid id) {
+        return expected.getOrDefault(topic, id).equals(id);
     }
 
     void doubt() {
@@ -74,10 +95,10 @@ final class Leaders {
         return misses.getOrDefault(topic, 0) >= MISSES_UNTIL_MISSING;
     }
 
-    /** 0 if the count is older than {@code maxAgeMs}. An old count is a doubt. */
-    int partitionCount(String topic, long maxAgeMs, long nowMs) {
+    /** 0 if none is known. An old count is a doubt. */
+    int partitionCount(String topic, long nowMs) {
         doubts |= !asking && countedMs < nowMs - RECOUNT_MS;
-        return countedMs > nowMs - maxAgeMs ? partitionCounts.getOrDefault(topic, 0) : 0;
+        return accepts(topic, ids.getOrDefault(topic, Uuid.ZERO_UUID)) ? partitionCounts.getOrDefault(topic, 0) : 0;
     }
 
     /** A topic that is read anew may have been created since. */
@@ -127,9 +148,12 @@ final class Leaders {
         Map<TopicPartition, Leader> leaders = new HashMap<>();
         Map<String, Integer> missed = new HashMap<>();
         Map<String, Integer> counts = new HashMap<>();
+        Map<String, Uuid> found = new HashMap<>();
         for (MetadataResponse.TopicMetadata topic : response.topicMetadata()) {
             counts.put(topic.topic(), topic.partitionMetadata().size());
-            if (topic.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
+            found.put(topic.topic(), topic.topicId());
+            if (topic.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION
+                    || (topic.error() == Errors.NONE && !accepts(topic.topic(), topic.topicId()))) {
                 missed.put(topic.topic(), misses.getOrDefault(topic.topic(), 0) + 1);
             } else if (topic.error() == Errors.TOPIC_AUTHORIZATION_FAILED) {
                 refused.accept(new TopicAuthorizationException(Set.of(topic.topic())));
@@ -148,6 +172,7 @@ final class Leaders {
         known = leaders;
         misses = missed;
         partitionCounts = counts;
+        ids = found;
         countedMs = askedMs;
         pause();
         if (hasNews) {

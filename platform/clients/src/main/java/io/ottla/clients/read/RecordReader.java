@@ -10,6 +10,7 @@ import java.util.function.ObjLongConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /**
  * Reads partitions as a Kafka consumer without a group does, but holds a bounded number of decompressed bytes (safety rule X1). A
@@ -35,6 +36,12 @@ public interface RecordReader extends AutoCloseable {
 
     /** Reads this partition from {@code from} on, and gives no record at or after {@code until}. */
     void seek(TopicPartition partition, long from, long until);
+
+    /**
+     * Reads this topic only while it has this id, from now until its last partition is removed. A topic of another id counts as
+     * missing. Remove the partitions of another id before.
+     */
+    void expect(String topic, Uuid id);
 
     /** Stops reading these partitions. */
     void remove(Collection<TopicPartition> partitions);
@@ -66,9 +73,9 @@ public interface RecordReader extends AutoCloseable {
     /**
      * How many partitions a topic has that is being read. While this is called, polls ask the cluster every two seconds.
      *
-     * @return 0 if the reader has no answer within this age
+     * @return 0 if the reader has no answer yet
      */
-    int partitionCount(String topic, Duration maxAge);
+    int partitionCount(String topic);
 
     /** Whether a broker has lately delayed the reader because of a quota. */
     boolean isThrottled();

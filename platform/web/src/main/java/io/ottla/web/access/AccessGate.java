@@ -35,13 +35,16 @@ public final class AccessGate implements Gate {
     private final Optional<HostNames> names;
     private final Supplier<NodeKey> nodes;
     private final Optional<OidcSignIn> signIn;
+    private final Supplier<NodeKey> tickets;
 
     private AccessGate(
             Callers callers,
             Optional<ClusterCallers> cluster,
             Sites sites,
             Supplier<NodeKey> nodes,
-            Optional<OidcSignIn> signIn) {
+            Optional<OidcSignIn> signIn,
+            Supplier<NodeKey> tickets) {
+        this.tickets = tickets;
         this.signIn = signIn;
         this.cluster = cluster;
         this.sites = sites;
@@ -77,26 +80,41 @@ public final class AccessGate implements Gate {
                             callers::refresh,
                             system.dispatchers().lookup(DispatcherSelector.blocking()));
         }
-        return new AccessGate(callers, Optional.empty(), sites, nodes, Optional.empty());
+        return new AccessGate(callers, Optional.empty(), sites, nodes, Optional.empty(), nodes);
     }
 
     /** The same gate, whose passwords and tokens pass this limit. */
     public AccessGate limitedBy(LoginLimit limit) {
         Callers limited = new Callers(callers.users(), callers.tokens(), callers.signed(), limit);
         return new AccessGate(
-                limited, cluster.map(known -> new ClusterCallers(limited, known.cluster())), sites, nodes, signIn);
+                limited,
+                cluster.map(known -> new ClusterCallers(limited, known.cluster())),
+                sites,
+                nodes,
+                signIn,
+                tickets);
     }
 
     /** The same gate, which also admits the cluster's users and subjects every caller to the cluster's ACLs. */
     public AccessGate with(ClusterUsers users) {
-        return new AccessGate(callers, Optional.of(new ClusterCallers(callers, users)), sites, nodes, signIn);
+        return new AccessGate(callers, Optional.of(new ClusterCallers(callers, users)), sites, nodes, signIn, tickets);
     }
 
     /** The same gate, which lets the console's users sign in at the issuer of its signed tokens. */
     public AccessGate withSignIn(OidcSettings client) {
         OidcSettings.requireIssuer(callers.signed().map(SignedTokens::settings));
         return new AccessGate(
-                callers, cluster, sites, nodes, callers.signed().map(tokens -> new OidcSignIn(client, tokens)));
+                callers,
+                cluster,
+                sites,
+                nodes,
+                callers.signed().map(tokens -> new OidcSignIn(client, tokens)),
+                tickets);
+    }
+
+    /** The same gate, which takes the {@link StreamTickets} that were issued under this key. */
+    public AccessGate withTickets(Supplier<NodeKey> key) {
+        return new AccessGate(callers, cluster, sites, nodes, signIn, key);
     }
 
     /** Only reads the files, and throws as {@link #of} would. */
@@ -118,7 +136,18 @@ public final class AccessGate implements Gate {
             Exchange.of(request).markCrossSite();
         }
         Optional<HttpResponse> answer = misdirected(request).or(() -> cors.answer(request));
-        return answer.isPresent() ? new Passage.Answered(answer.get()) : passedOn(offeringSignIn(request));
+        if (answer.isPresent()) {
+            return new Passage.Answered(answer.get());
+        }
+        return StreamTickets.isIn(request) ? withTicket(request) : passedOn(offeringSignIn(request));
+    }
+
+    private Passage withTicket(HttpRequest request) {
+        return StreamTickets.redeem(tickets.get(), request, System.currentTimeMillis())
+                .map(this::passedOn)
+                .orElseGet(() -> new Passage.Answered(JsonError.response(
+                        StatusCodes.UNAUTHORIZED,
+                        "The ticket has expired, or was issued for another path or query; get a new one")));
     }
 
     private HttpRequest offeringSignIn(HttpRequest request) {

@@ -61,9 +61,17 @@ record Cors(Set<String> origins) {
         HttpResponse varying = response.addHeader(RawHeader.create("Vary", "Origin"));
         return find(request, "Origin")
                 .filter(this::allows)
-                .map(origin -> varying.addHeader(RawHeader.create("Access-Control-Allow-Origin", origin))
-                        .addHeader(RawHeader.create("Access-Control-Expose-Headers", EXPOSED)))
+                .map(origin -> readableBy(origin, varying))
                 .orElse(varying);
+    }
+
+    /** Only a site that is named may use the cookies, passwords and certificates that the browser keeps. */
+    private HttpResponse readableBy(String origin, HttpResponse response) {
+        HttpResponse readable = response.addHeader(RawHeader.create("Access-Control-Allow-Origin", origin))
+                .addHeader(RawHeader.create("Access-Control-Expose-Headers", EXPOSED));
+        return origins.contains(origin)
+                ? readable.addHeader(RawHeader.create("Access-Control-Allow-Credentials", "true"))
+                : readable;
     }
 
     private boolean allows(String origin) {

@@ -175,6 +175,8 @@ class AccessTest {
 
             HttpResponse<String> allowed = front.get("/hello", "Origin", SITE, "Authorization", basic("a:b"));
             assertThat(allowed.body()).isEqualTo("hello");
+            assertThat(allowed.headers().firstValue("Access-Control-Allow-Credentials"))
+                    .hasValue("true");
             assertThat(allowed.headers().firstValue("Access-Control-Allow-Origin"))
                     .hasValue(SITE);
 
@@ -182,6 +184,15 @@ class AccessTest {
                             .headers()
                             .firstValue("Access-Control-Allow-Origin"))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void aSiteThatIsNotNamedGetsNoCredentialsOfTheBrowser() throws Exception {
+        try (RunningFront front = front(Optional.empty(), Optional.empty(), List.of("*"))) {
+            assertThat(front.get("/hello", "Origin", SITE).headers().map())
+                    .containsKey("access-control-allow-origin")
+                    .doesNotContainKey("access-control-allow-credentials");
         }
     }
 

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 public final class TailCommand implements Callable<Integer> {
     private static final int LAST_RECORDS = 10;
     private static final int LAST_RECORDS_MAX = 1_000_000;
-    private static final int API_TIMEOUT_MS = 15_000;
+    static final int API_TIMEOUT_MS = 15_000;
     private static final int NEW_PARTITIONS_MS = 3_000;
 
     private final Console console;

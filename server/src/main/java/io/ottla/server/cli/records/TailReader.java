@@ -2,7 +2,9 @@ package io.ottla.server.cli.records;
 
 import io.ottla.records.search.Range;
 import io.ottla.records.search.RangeReader;
+import io.ottla.records.search.RecordFilter;
 import io.ottla.records.search.TimeSearch;
+import io.ottla.records.search.TopicSearch;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Present;
 import io.ottla.server.cli.command.UsageError;
@@ -12,13 +14,13 @@ import io.ottla.server.cli.topic.Topics;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -97,18 +99,33 @@ final class TailReader {
 
     /** Why the user may get fewer records than expected. */
     List<String> remarks(TailStart start) {
-        List<String> remarks = new ArrayList<>();
+        return Stream.concat(
+                        heldBack().map(remark -> remark + "; --isolation read_uncommitted shows them").stream(),
+                        mistakenTime(start).stream())
+                .toList();
+    }
+
+    /** Says so if an open transaction hides records. */
+    Optional<String> heldBack() {
         Map<Integer, Long> held = new TreeMap<>();
         written.forEach((partition, end) -> held.put(partition.partition(), end - Present.in(ends, partition)));
-        held.values().removeIf(offsets -> offsets <= 0);
-        if (!held.isEmpty()) {
-            remarks.add("an open transaction holds back "
-                    + Words.count(
-                            held.values().stream().mapToLong(Long::longValue).sum(), "offset") + " of partition "
-                    + Words.commas(held.keySet()) + "; --isolation read_uncommitted shows them");
-        }
-        mistakenTime(start).ifPresent(remarks::add);
-        return remarks;
+        held.values().removeIf(count -> count <= 0);
+        long offsets = held.values().stream().mapToLong(Long::longValue).sum();
+        return held.isEmpty()
+                ? Optional.empty()
+                : Optional.of("an open transaction holds back " + Words.count(offsets, "offset") + " of partition "
+                        + Words.commas(held.keySet()));
+    }
+
+    /** A search from the present ends to the starts. */
+    TopicSearch backwards(RecordFilter filter) {
+        return new TopicSearch(RangeReader.of(consumer), rangesFrom(starts), true, filter);
+    }
+
+    private Map<TopicPartition, Range> rangesFrom(Map<TopicPartition, Long> firsts) {
+        Map<TopicPartition, Range> ranges = new HashMap<>();
+        firsts.forEach((partition, first) -> ranges.put(partition, new Range(first, Present.in(ends, partition))));
+        return ranges;
     }
 
     private Optional<String> mistakenTime(TailStart place) {
@@ -166,9 +183,8 @@ final class TailReader {
 
     /** The same for the matches of a search, which come in order of time up to the present end. */
     void search(TailStart start, boolean follow, RecordPrinter printer, TailSearch search) {
-        Map<TopicPartition, Range> ranges = new HashMap<>();
-        (start instanceof TailStart.LastRecords ? starts : positions(start))
-                .forEach((partition, first) -> ranges.put(partition, new Range(first, Present.in(ends, partition))));
+        Map<TopicPartition, Range> ranges =
+                rangesFrom(start instanceof TailStart.LastRecords ? starts : positions(start));
         boolean wantsMore = start instanceof TailStart.LastRecords last
                 ? search.printLast(RangeReader.of(consumer), ranges, last.count(), printer)
                 : search.printAll(RangeReader.of(consumer), ranges, printer);

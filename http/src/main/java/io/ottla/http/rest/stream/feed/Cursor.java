@@ -1,9 +1,9 @@
-package io.ottla.http.rest.stream;
+package io.ottla.http.rest.stream.feed;
 
 import org.apache.kafka.common.TopicPartition;
 
 /** How far one stream has read one partition. Changed by the one reader that has the stream at a time. */
-final class Cursor {
+public final class Cursor {
     private final TopicPartition partition;
     private final long end;
     private long next;
@@ -14,7 +14,7 @@ final class Cursor {
      * @param next the first offset that is wanted
      * @param end the first offset that is not; {@code Long.MAX_VALUE} for a stream without end
      */
-    Cursor(TopicPartition partition, long next, long end) {
+    public Cursor(TopicPartition partition, long next, long end) {
         this.partition = partition;
         this.next = next;
         this.end = end;

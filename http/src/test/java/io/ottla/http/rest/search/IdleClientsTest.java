@@ -1,4 +1,4 @@
-package io.ottla.console.api;
+package io.ottla.http.rest.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.ottla.console.records;
+package io.ottla.http.rest.search;
 
 import io.ottla.clients.read.RecordReader;
 import io.ottla.limits.LimitRefusals;

@@ -1,14 +1,13 @@
-package io.ottla.http.rest.stream;
+package io.ottla.http.rest.stream.position;
 
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.Map;
 import java.util.Optional;
 
 /** Where a stream begins. */
-sealed interface StreamStart {
+public sealed interface StreamStart {
     /** At the first record there is. */
     record Beginning() implements StreamStart {}
 
@@ -22,16 +21,13 @@ sealed interface StreamStart {
     record Time(long millis) implements StreamStart {}
 
     /** Where the client got to; partitions it does not name are new, and begin at their first record. */
-    record Resumed(Map<Integer, Long> next) implements StreamStart {}
+    record Resumed(Position position) implements StreamStart {}
 
-    /** Where a call wants to begin: {@code Last-Event-ID} counts before the query; the end if nothing is said. */
-    static StreamStart of(Call call) {
-        Optional<String> resumed = EventIds.last(call);
+    /** Where a call wants to begin: the id of its last event counts before the query; the end if nothing is said. */
+    static StreamStart of(Call call, Optional<String> lastEventId) {
+        Optional<String> resumed = lastEventId.or(() -> call.query("offsets"));
         if (resumed.isPresent()) {
-            return new Resumed(Positions.parse(resumed.get()).next());
-        }
-        if (call.query("offsets").isPresent()) {
-            return new Resumed(Positions.parse(call.query("offsets").get()).next());
+            return new Resumed(PositionReader.parse(resumed.get()));
         }
         if (call.queryNumber("offset").isPresent()) {
             return new Offset(call.queryNumber("offset").get());

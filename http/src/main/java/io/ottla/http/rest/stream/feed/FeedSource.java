@@ -1,4 +1,4 @@
-package io.ottla.http.rest.stream;
+package io.ottla.http.rest.stream.feed;
 
 import akka.stream.Attributes;
 import akka.stream.Outlet;
@@ -9,17 +9,24 @@ import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
 import akka.stream.stage.TimerGraphStageLogic;
 import java.time.Duration;
-import java.util.List;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 
 /** Adapts a feed to a source that emits the buffered records, a few dozen KiB at a time and no faster than the quota allows. */
-final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[], byte[]>>>> {
+final class FeedSource extends GraphStage<SourceShape<Batch>> {
     private static final long CHUNK_BYTES = 64 << 10;
     private static final String QUOTA = "quota";
+    private static final String PROGRESS = "progress";
+
+    /** How often a stream without records passes on how far it has got. */
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
+
+    /** About what a partition adds to the position that each record may carry. */
+    private static final int POSITION_BYTES = 4;
 
     private final Feed feed;
     private final Runnable begin;
-    private final Outlet<List<ConsumerRecord<byte[], byte[]>>> out = Outlet.create("records");
+    private final long extraBytes;
+    private final Outlet<Batch> out = Outlet.create("records");
 
     /**
      * A source that runs once.
@@ -29,10 +36,11 @@ final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[]
     FeedSource(Feed feed, Runnable begin) {
         this.feed = feed;
         this.begin = begin;
+        this.extraBytes = (long) POSITION_BYTES * feed.cursors().size();
     }
 
     @Override
-    public SourceShape<List<ConsumerRecord<byte[], byte[]>>> shape() {
+    public SourceShape<Batch> shape() {
         return SourceShape.of(out);
     }
 
@@ -40,15 +48,16 @@ final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[]
     public GraphStageLogic createLogic(Attributes attributes) {
         return new TimerGraphStageLogic(shape()) {
             /** What waits for the caller's quota. */
-            private List<ConsumerRecord<byte[], byte[]>> delayed = List.of();
+            private @Nullable Batch delayed;
 
             @Override
             public void onTimer(Object key) {
-                if (delayed.isEmpty()) {
+                Batch due = delayed;
+                if (due == null) {
                     giveOut();
-                } else {
-                    push(out, delayed);
-                    delayed = List.of();
+                } else if (key.equals(QUOTA)) {
+                    delayed = null;
+                    push(out, due);
                 }
             }
 
@@ -56,6 +65,7 @@ final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[]
             public void preStart() {
                 AsyncCallback<Boolean> told = createAsyncCallback(ignored -> giveOut());
                 feed.listen(() -> told.invoke(true));
+                scheduleWithFixedDelay(PROGRESS, PROGRESS_INTERVAL, PROGRESS_INTERVAL);
                 begin.run();
             }
 
@@ -75,14 +85,14 @@ final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[]
 
             private void giveOut() {
                 if (isAvailable(out) && !isTimerActive(QUOTA)) {
-                    Feed.Taken taken = feed.take(CHUNK_BYTES);
-                    List<ConsumerRecord<byte[], byte[]>> records = taken.records();
+                    Feed.Taken taken = feed.take(CHUNK_BYTES, extraBytes);
+                    Batch batch = taken.batch();
                     long delayMs = feed.charge(taken);
                     if (delayMs > 0) {
-                        delayed = records;
+                        delayed = batch.isEmpty() ? null : batch;
                         scheduleOnce(QUOTA, Duration.ofMillis(delayMs));
-                    } else if (!records.isEmpty()) {
-                        push(out, records);
+                    } else if (!batch.isEmpty()) {
+                        push(out, batch);
                     } else if (feed.isExhausted()) {
                         feed.failure().ifPresentOrElse(this::failStage, () -> complete(out));
                     }

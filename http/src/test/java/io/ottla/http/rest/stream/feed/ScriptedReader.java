@@ -1,4 +1,4 @@
-package io.ottla.http.rest.stream;
+package io.ottla.http.rest.stream.feed;
 
 import io.ottla.clients.read.RecordReader;
 import java.time.Duration;
@@ -15,23 +15,41 @@ import java.util.function.LongPredicate;
 import java.util.function.ObjLongConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /** Runs one step of a test in each poll, and then gives all that was written behind its positions. */
 final class ScriptedReader implements RecordReader {
     final Queue<Runnable> steps = new ArrayDeque<>();
     final List<ConsumerRecord<byte[], byte[]>> log = new ArrayList<>();
+
+    /** Where partitions begin, and where they end if that is behind their last record. */
+    final Map<TopicPartition, Long> firsts = new HashMap<>();
+
+    final Map<TopicPartition, Long> ends = new HashMap<>();
+    int fetchedRecords;
+
     private final Map<TopicPartition, Long> positions = new HashMap<>();
+    private ObjLongConsumer<TopicPartition> moved = (partition, offset) -> {};
 
     @Override
     public List<ConsumerRecord<byte[], byte[]>> poll(Duration wait, LongPredicate admits) {
         steps.remove().run();
+        firsts.forEach((partition, first) -> {
+            if (positions.getOrDefault(partition, first) < first) {
+                positions.put(partition, first);
+                moved.accept(partition, first);
+            }
+        });
         List<ConsumerRecord<byte[], byte[]>> news = new ArrayList<>();
         for (ConsumerRecord<byte[], byte[]> record : log) {
-            if (positions.replace(
-                    new TopicPartition(record.topic(), record.partition()), record.offset(), record.offset() + 1)) {
+            TopicPartition partition = new TopicPartition(record.topic(), record.partition());
+            if (record.offset() >= positions.getOrDefault(partition, Long.MAX_VALUE)) {
+                positions.put(partition, record.offset() + 1);
                 news.add(record);
             }
         }
+        positions.replaceAll((partition, position) -> Math.max(position, ends.getOrDefault(partition, 0L)));
+        fetchedRecords += news.size();
         return news;
     }
 
@@ -39,6 +57,9 @@ final class ScriptedReader implements RecordReader {
     public void seek(TopicPartition partition, long from, long until) {
         positions.put(partition, from);
     }
+
+    @Override
+    public void expect(String topic, Uuid id) {}
 
     @Override
     public void remove(Collection<TopicPartition> partitions) {
@@ -61,7 +82,9 @@ final class ScriptedReader implements RecordReader {
     }
 
     @Override
-    public void onMove(ObjLongConsumer<TopicPartition> listener) {}
+    public void onMove(ObjLongConsumer<TopicPartition> listener) {
+        moved = listener;
+    }
 
     @Override
     public boolean isMissing(String topic) {
@@ -69,7 +92,7 @@ final class ScriptedReader implements RecordReader {
     }
 
     @Override
-    public int partitionCount(String topic, Duration maxAge) {
+    public int partitionCount(String topic) {
         return 0;
     }
 

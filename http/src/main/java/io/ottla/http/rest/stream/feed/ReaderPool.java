@@ -1,5 +1,7 @@
-package io.ottla.http.rest.stream;
+package io.ottla.http.rest.stream.feed;
 
+import akka.NotUsed;
+import akka.stream.javadsl.Source;
 import io.ottla.clients.read.FetchingReader;
 import io.ottla.clients.read.RecordReader;
 import io.ottla.http.rest.settings.RestSettings;
@@ -8,8 +10,9 @@ import io.ottla.limits.HeapAccount;
 import io.ottla.limits.HeapShare;
 import io.ottla.limits.WorkMeters;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.IsolationLevel;
@@ -17,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The few readers that read for all streams. Streams that have read everything wait together in one {@link TailReader} for
- * each isolation level, where each costs a cursor. Those that are behind take turns on at most {@link #MAX_CATCH_UP}
+ * each isolation level, where each costs a cursor. That reader keeps the newest records, and serves streams that are a little
+ * behind from them. Those that are further behind take turns on at most {@link #MAX_CATCH_UP}
  * {@link CatchUpReader}s, by principal.
  * Threads and readers are made when they are needed, and end when they are not.
  *
@@ -42,12 +46,15 @@ public final class ReaderPool implements AutoCloseable {
     private static final long BYTES_EACH_WHEN_CROWDED = 16 << 10;
     private static final long CROWDED_BYTES = Math.min(48L << 20, HeapShare.STREAM_BUFFERS.bytes());
 
+    /** For the newest records of one tail reader. */
+    private static final long WINDOW_BYTES = CROWDED_BYTES / 3;
+
     private final RestSettings settings;
     private final AtomicLong buffered = new AtomicLong();
     private final WorkMeters.Meter<?> meter =
             HeapAccount.OF_PROCESS.work().meter(HeapShare.STREAM_BUFFERS, CROWDED_BYTES, buffered, AtomicLong::get);
     private final FairQueue<Feed> waiting = new FairQueue<>();
-    private final Map<IsolationLevel, TailReader> tails = new EnumMap<>(IsolationLevel.class);
+    private final Map<IsolationLevel, TailReader> tails = new ConcurrentHashMap<>();
     private int catchingUp;
     private int idle;
     private volatile boolean closed;
@@ -57,20 +64,48 @@ public final class ReaderPool implements AutoCloseable {
         this.settings = settings;
     }
 
-    /** Reads for a feed that has fallen behind, or has just begun. */
-    synchronized void feed(Feed feed) {
-        waiting.add(feed.principal, feed);
-        notifyAll();
-        startCatchUp();
+    /**
+     * The records of one stream. The source runs once.
+     *
+     * @param isAtEnd whether the cursors stand at the ends of their partitions
+     */
+    public Source<Batch, NotUsed> read(String principal, Selection selection, List<Cursor> cursors, boolean isAtEnd) {
+        Feed feed = new Feed(this, principal, cursors, selection);
+        Runnable begin = isAtEnd && selection.isLive() ? () -> wait(feed, List.of()) : () -> feed(feed);
+        return Source.fromGraph(new FeedSource(feed, begin));
     }
 
-    /** Lets a feed wait for what is not written yet. */
-    synchronized void wait(Feed feed) {
-        TailReader known = tails.get(feed.isolation);
-        if (known == null || !known.add(feed)) {
-            TailReader fresh = new TailReader(this, reader("tail", feed.isolation, TAIL_WAIT_MS));
-            fresh.add(feed);
-            tails.put(feed.isolation, fresh);
+    /** Reads for a feed that has fallen behind, or has just begun. */
+    void feed(Feed feed) {
+        if (isNearEnd(feed)) {
+            wait(feed, List.of());
+            return;
+        }
+        synchronized (this) {
+            waiting.add(feed.principal, feed);
+            notifyAll();
+            startCatchUp();
+        }
+    }
+
+    /** Whether the tail reader has all that a feed lacks. */
+    boolean isNearEnd(Feed feed) {
+        TailReader tail = tails.get(feed.selection.isolation());
+        return feed.selection.isLive() && tail != null && tail.covers(feed);
+    }
+
+    /**
+     * Lets a feed wait for what is not written yet.
+     *
+     * @param read what was last fetched for the feed, oldest first
+     */
+    synchronized void wait(Feed feed, List<Run> read) {
+        IsolationLevel isolation = feed.selection.isolation();
+        TailReader known = tails.get(isolation);
+        if (known == null || !known.add(feed, read)) {
+            TailReader fresh = new TailReader(this, reader("tail", isolation, TAIL_WAIT_MS), WINDOW_BYTES);
+            fresh.add(feed, read);
+            tails.put(isolation, fresh);
             if (!closed) {
                 start(fresh, "ottla-rest-tail");
             }
@@ -131,7 +166,8 @@ public final class ReaderPool implements AutoCloseable {
         buffered.addAndGet(more);
     }
 
-    RestSettings settings() {
+    /** The proxy's settings. */
+    public RestSettings settings() {
         return settings;
     }
 

@@ -1,4 +1,4 @@
-package io.ottla.console.api;
+package io.ottla.http.rest.search;
 
 import java.util.Deque;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.utils.Utils;
 
 /** Lends each call a Kafka client of its principal for exclusive use, and keeps a few for the next calls. */
-final class IdleClients<C extends AutoCloseable> implements AutoCloseable {
+public final class IdleClients<C extends AutoCloseable> implements AutoCloseable {
     private static final int MAX_IDLE = 8;
 
     private final Function<String, C> open;
@@ -27,12 +27,14 @@ final class IdleClients<C extends AutoCloseable> implements AutoCloseable {
         }
     }
 
-    IdleClients(Function<String, C> open, Executor afterIdleTime) {
+    /** A client is closed when the executor runs its task, unless it was used meanwhile. */
+    public IdleClients(Function<String, C> open, Executor afterIdleTime) {
         this.open = open;
         this.afterIdleTime = afterIdleTime;
     }
 
-    <R> R use(String principal, Function<C, R> work) {
+    /** Runs work with a client of this principal. */
+    public <R> R use(String principal, Function<C, R> work) {
         Idle<C> entry = new Idle<>(principal, take(principal));
         try {
             return work.apply(entry.client);
@@ -57,7 +59,7 @@ final class IdleClients<C extends AutoCloseable> implements AutoCloseable {
 
     private void discard(Idle<C> entry) {
         if (idle.remove(entry)) {
-            Utils.closeQuietly(entry.client, "a Kafka client of the console");
+            Utils.closeQuietly(entry.client, "an idle Kafka client");
         }
     }
 

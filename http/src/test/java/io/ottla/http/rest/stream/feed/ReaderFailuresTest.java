@@ -1,4 +1,4 @@
-package io.ottla.http.rest.stream;
+package io.ottla.http.rest.stream.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
 class ReaderFailuresTest {
@@ -21,7 +22,12 @@ class ReaderFailuresTest {
                             pool,
                             "User:a",
                             List.of(),
-                            new Selection(IsolationLevel.READ_COMMITTED, Optional.empty(), Optional.empty())))
+                            new Selection(
+                                    "orders",
+                                    Uuid.ONE_UUID,
+                                    IsolationLevel.READ_COMMITTED,
+                                    Optional.empty(),
+                                    Selection.Extent.BOUNDED)))
                     .limit(ReaderPool.MAX_CATCH_UP + 2)
                     .toList();
             feeds.forEach(pool::feed);

@@ -1,0 +1,23 @@
+package io.ottla.http.rest.stream.position;
+
+import java.util.SortedMap;
+import org.apache.kafka.common.Uuid;
+
+/** Where the partitions of a stream begin and end. */
+public record TopicBounds(String name, Uuid id, SortedMap<Integer, Range> partitions) {
+    /**
+     * One partition.
+     *
+     * @param readable the end for the stream's isolation level: an open transaction holds it back
+     */
+    public record Range(long first, long readable, long end) {
+        long nearest(long offset) {
+            return Math.max(first, Math.min(offset, end));
+        }
+    }
+
+    /** The topic, as a position names it. */
+    public Position.Topic topic() {
+        return Position.Topic.of(name, id);
+    }
+}
