@@ -137,6 +137,11 @@ public final class FanOut implements AutoCloseable {
         try (EventReaders readers = new EventReaders(node.http(1), request, count)) {
             readers.await((long) BEHIND * count);
             return (System.nanoTime() - start) / 1e6;
+        } finally {
+            // The node learns of a closed stream only when it writes, and would count these against the next round.
+            try (Admin admin = node.clients().admin()) {
+                admin.deleteTopics(List.of(topic)).all().get();
+            }
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -62,6 +63,8 @@ public record RecordStreams(BoundsLookups lookups, ReaderPool pool) {
         }
     }
 
+    private record Planned(TopicBounds bounds, StartPlan plan) {}
+
     private record Rendered(List<ByteString> frames, boolean isLast) {}
 
     /** Answers with the records of this partition, and of those that the query names; without either, of all. */
@@ -82,11 +85,16 @@ public record RecordStreams(BoundsLookups lookups, ReaderPool pool) {
                 ReadQuery.key(call),
                 ReadQuery.flag(call, "live", true) ? live : Selection.Extent.BOUNDED);
         StreamStart start = StreamStart.of(call, EventIds.last(call));
-        return lookups.of(topic, partitions, wanted.isolation())
+        Supplier<CompletionStage<Planned>> planning = () -> lookups.of(topic, partitions, wanted.isolation())
                 .thenComposeAsync(
                         bounds -> atTime(start, bounds)
-                                .thenApply(found -> respond(call, wanted, bounds, StartPlan.of(start, bounds, found))),
+                                .thenApply(found -> new Planned(bounds, StartPlan.of(start, bounds, found))),
                         call.system().executionContext());
+        // A lookup may have the id of a deleted topic and the offsets of its successor, so a gap is looked at twice.
+        return planning.get()
+                .thenCompose(first ->
+                        first.plan().gap().isPresent() ? planning.get() : CompletableFuture.completedFuture(first))
+                .thenApply(planned -> respond(call, wanted, planned.bounds(), planned.plan()));
     }
 
     private CompletionStage<Map<Integer, Long>> atTime(StreamStart start, TopicBounds bounds) {

@@ -73,7 +73,10 @@ final class TopicLife {
             assertThat(to).as("the end of %s", notice).isLessThanOrEqualTo(trimmed.getOrDefault(number, 0L));
             if (!notice.at("/gap/topic_recreated").asBoolean()) {
                 long from = move.path("offset").asLong();
-                assertThat(from).as("the start of %s", notice).isBetween(next.getOrDefault(number, 0L), to - 1);
+                assertThat(from)
+                        .as("the start of %s", notice)
+                        .isGreaterThanOrEqualTo(next.getOrDefault(number, 0L))
+                        .isLessThan(to);
                 assertThat(partition(number).subMap(next.getOrDefault(number, 0L), from))
                         .as("the records before %s", notice)
                         .isEmpty();
