@@ -481,8 +481,7 @@ class HttpRightsTest extends SecuredHttpNodes {
 
         assertThat(status(client, request(1, stream))).isEqualTo(200);
         assertThat(status(client, request(1, stream + "&from=beginning"))).isEqualTo(401);
-        assertThat(status(client, request(1, withTicket("carol", "/topics/a-orders/records", "live=false"))))
-                .isEqualTo(403);
+        expect(403, "carol", "POST " + v3 + "/topics/a-orders/records:ticket", "");
         assertThat(status(
                         client,
                         request(1, v3 + "/topics/a-orders/records:ticket").POST(HttpRequest.BodyPublishers.noBody())))

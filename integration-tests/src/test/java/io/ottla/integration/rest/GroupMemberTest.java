@@ -182,7 +182,11 @@ class GroupMemberTest {
                 assertThat(stream.values(1)).containsExactly("a");
                 produce(one, "streamed", "b");
                 assertThat(stream.values(1)).containsExactly("b");
-                assertThat(two.client().post(member + "/offsets", "").status()).isEqualTo(204);
+                assertThat(two.client().post(member + "/offsets", "").status()).isEqualTo(409);
+                assertThat(two.client()
+                                .post(member + "/offsets?last_event_id=" + stream.lastId(), "")
+                                .status())
+                        .isEqualTo(204);
             }
             assertThat(one.client()
                             .get(cluster + "/consumer-groups/streamed-group/lags")

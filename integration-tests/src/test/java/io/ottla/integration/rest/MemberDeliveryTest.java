@@ -15,10 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -216,6 +218,83 @@ class MemberDeliveryTest {
                         .lines())
                 .extracting(line -> line.path("offset").asLong())
                 .containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aCommitOnAnOpenStreamCoversOnlyTheEventThatItNames() throws Exception {
+        produce(6, 1);
+        String member = member("me", false);
+        try (StreamClient stream =
+                StreamClient.open(owner.url() + member + "/records", "Accept", "text/event-stream")) {
+            stream.next();
+            String first = stream.lastId();
+            stream.values(5);
+
+            assertThat(owner.client()
+                            .post(member + "/offsets?last_event_id=" + first, "")
+                            .status())
+                    .isEqualTo(204);
+            assertThat(committedInGroup()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void anEventIdOfADeletedTopicSkipsNothing() {
+        produce(3, 1);
+        String records = member("me", true) + "/records?limit=1";
+
+        assertThat(owner.client()
+                        .get(
+                                records,
+                                "Accept",
+                                NDJSON,
+                                "Last-Event-ID",
+                                name + ":0:2," + name + "@q1Zb0bKpT9iWmRr4Yc2xAg")
+                        .lines())
+                .extracting(line -> line.path("offset").asLong())
+                .containsExactly(0L);
+    }
+
+    @Test
+    void aListThatWasStillWaitingWhenTheNextReadCameIsDeliveredAgain() throws Exception {
+        produce(1, 1);
+        String records = member("me", true) + "/records?timeout_ms=20000";
+        assertThat(offsets(owner, records)).containsExactly(0L);
+        try (Socket silent = request(owner, records, "*/*")) {
+            await().until(() -> committedInGroup() == 1 && silent.isConnected());
+            try (Socket again = request(owner, records, "*/*")) {
+                produce(1, 1);
+
+                Scanner answer = new Scanner(again.getInputStream(), StandardCharsets.UTF_8);
+                assertThat(answer.findWithinHorizon("\"data\":\\[]|\"offset\":\\d", 0))
+                        .isEqualTo("\"offset\":1");
+            }
+        }
+    }
+
+    @Test
+    void aMemberThatIsTakenOverGetsThePartitionsThatWereAddedMeanwhile() throws Exception {
+        produce(1, 1);
+        ProxyNode dying = ProxyNode.at(broker.bootstrapServers());
+        String records = member(dying, "me", false) + "/records";
+        assertThat(offsets(dying, records + "?timeout_ms=20000")).containsExactly(0L);
+        dying.die();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            admin.createPartitions(Map.of(name, NewPartitions.increaseTo(2)))
+                    .all()
+                    .get();
+        }
+        owner.client()
+                .post(
+                        cluster + "/topics/" + name + "/records",
+                        json("{'partition_id':1,'value':{'type':'STRING','data':'x'}}"));
+
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> other.client()
+                        .get(records)
+                        .json()
+                        .findValuesAsText("partition_id")
+                        .contains("1"));
     }
 
     @Test

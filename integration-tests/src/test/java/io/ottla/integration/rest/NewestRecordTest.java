@@ -94,6 +94,25 @@ class NewestRecordTest {
     }
 
     @Test
+    void anOpenTransactionHidesNoNewerRecord() throws Exception {
+        String held = newest.replace(TOPIC, "held") + "?key=bolt&timeout_ms=0";
+        broker.send("held", "bolt", "old");
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", broker.bootstrapServers(), "transactional.id", "held"),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("held", "other", "open")).get();
+            broker.send("held", "bolt", "new");
+
+            assertThat(rest.get(held).raw().body()).contains("503", "open transaction");
+            producer.commitTransaction();
+        }
+        assertThat(rest.get(held).raw().body()).contains("\"new\"");
+    }
+
+    @Test
     void refusesWhatItDoesNotUnderstand() {
         assertThat(rest.get(newest).raw().body()).contains("400", "key is missing");
         assertThat(rest.get(newest + "?key=a&partiton=1").raw().body()).contains("400", "partiton is unknown");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.clients.ClusterClients;
 import io.ottla.clients.read.FetchingReader;
 import io.ottla.clients.read.RecordReader;
@@ -125,6 +126,40 @@ class RecordReaderTest {
 
             assertThat(readTo(reader, partition, 4)).containsExactly("new", "new", "new");
             assertThat(moves).containsExactly(1L);
+        } finally {
+            cluster.startAll();
+        }
+    }
+
+    @Test
+    void aStreamThatResumesIsToldOfAnUncleanLeaderAndNotOfACleanOne() throws Exception {
+        TopicPartition partition =
+                create("resumed", Map.of("min.insync.replicas", "1", "unclean.leader.election.enable", "true"));
+        RestClient rest = new RestClient(cluster.httpUrl(1));
+        String records = "/v3/clusters/" + admin.describeCluster().clusterId().get()
+                + "/topics/resumed/records?live=false&notices=true&from=beginning&last_event_id=";
+        try {
+            send(partition, "both");
+            String early = rest.get(records).lines().get(1).path("position").asText();
+            cluster.stopBroker(3);
+            send(partition, "lost", "lost");
+            String late = rest.get(records).lines().get(3).path("position").asText();
+
+            cluster.stopBroker(2);
+            cluster.startBroker(3);
+            send(partition, "new", "new", "new");
+
+            assertThat(rest.get(records + early).raw().body())
+                    .doesNotContain("gap")
+                    .contains("\"offset\":1");
+            List<JsonNode> told = rest.get(records + late).lines();
+            assertThat(told.get(1).at("/gap/partitions").toString())
+                    .isEqualTo("[{\"partition_id\":0,\"offset\":3,\"next_offset\":1}]");
+            assertThat(told).filteredOn(element -> element.has("value")).hasSize(3);
+            assertThat(rest.get(records + told.get(1).path("position").asText())
+                            .raw()
+                            .body())
+                    .doesNotContain("gap");
         } finally {
             cluster.startAll();
         }

@@ -115,7 +115,7 @@ class StreamPositionsTest {
         try (Open stream = open(kind, "&last_event_id=" + position)) {
             assertThat(stream.next().path("gap").toString())
                     .contains("Offsets 10 to 59 of partition 0 were deleted")
-                    .contains("\"topic_recreated\":false")
+                    .contains("RECORDS_GONE")
                     .contains("[{\"partition_id\":0,\"offset\":10,\"next_offset\":60}]");
             assertThat(stream.next().at("/value/data").asText()).isEqualTo("second50");
         }
@@ -123,7 +123,7 @@ class StreamPositionsTest {
         produce("third", 60, 1);
 
         try (Open stream = open(kind, "&last_event_id=" + position)) {
-            assertThat(stream.next().at("/gap/topic_recreated").asBoolean()).isTrue();
+            assertThat(stream.next().at("/gap/cause").asText()).isEqualTo("TOPIC_RECREATED");
             assertThat(stream.next().at("/value/data").asText()).isEqualTo("third0");
         }
     }
@@ -211,6 +211,24 @@ class StreamPositionsTest {
         assertThat(rest.get(records + "?live=false&last_event_id=" + positionOf(whole.get(whole.size() - 1)))
                         .status())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void aReaderOfACompactedTopicIsToldWhenItMayHaveMissedADeletion() throws Exception {
+        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)
+                        .configs(Map.of("cleanup.policy", "compact", "delete.retention.ms", "1000"))))
+                .all()
+                .get();
+        broker.send(topic, "key", "value");
+        String position = endPosition();
+        broker.send(topic, "key", null);
+
+        await().untilAsserted(() -> assertThat(rest.get(records + "?notices=true&live=false&last_event_id=" + position)
+                        .lines()
+                        .get(0)
+                        .at("/gap/cause")
+                        .asText())
+                .isEqualTo("DELETIONS_EXPIRED"));
     }
 
     @Test

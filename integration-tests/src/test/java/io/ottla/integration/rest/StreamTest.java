@@ -381,6 +381,27 @@ class StreamTest {
         }
     }
 
+    @Test
+    void aMisspeltFieldIsRefusedAndARecordThatWasReadIsNot() {
+        String path = cluster + "/topics/spelt/records";
+        for (String record : List.of(
+                "{'vaule':{'type':'STRING','data':'a'}}",
+                "{'value':{'type':'STRING','dtaa':'a'}}",
+                "{'headers':[{'name':'h','vaule':'AA=='}]}")) {
+            assertThat(rest.post(path, json(record)).raw().body()).contains("400", "is unknown");
+        }
+        produce("spelt", "a");
+
+        rest.post(
+                path,
+                records("spelt", "?from=beginning&live=false&notices=true")
+                        .get(1)
+                        .toString());
+        assertThat(all("spelt", "?from=beginning&live=false")).containsExactly("a", "a");
+        assertThat(rest.post(path + "?strict=false", json("{'note':1}")).errorCode())
+                .isEqualTo(200);
+    }
+
     private static void produce(String topic, String... values) {
         StringBuilder body = new StringBuilder();
         for (String value : values) {

@@ -46,9 +46,13 @@ public interface SchemaFormats {
 
     /** The formats that a call to produce asks for. */
     default SchemaFormats askedBy(Call call) {
-        boolean strict = Scalars.flag(TextNode.valueOf(call.query("strict").orElse("true")))
+        return isStrict(call) ? strict() : this;
+    }
+
+    /** Whether a call to produce wants to be refused where a part of its data would be dropped. */
+    static boolean isStrict(Call call) {
+        return Scalars.flag(TextNode.valueOf(call.query("strict").orElse("true")))
                 .orElseThrow(() -> HttpError.of(400, "The query parameter strict must be true or false"));
-        return strict ? strict() : this;
     }
 
     /** The same formats, limited to the subjects that a caller may use. */

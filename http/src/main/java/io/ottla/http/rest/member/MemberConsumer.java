@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -57,7 +59,16 @@ public final class MemberConsumer implements GroupClient {
     private long streamLeft = -1;
 
     /** What the client of the latest stream had received before it began. */
-    private final Map<TopicPartition, Long> receivedBefore = new HashMap<>();
+    private LastEvent receivedBefore = new LastEvent(new HashMap<>(), Map.of());
+
+    /** The records of the latest stream that its client has neither confirmed nor committed by name. */
+    private final GivenOut streamed = new GivenOut();
+
+    /** Of the topics that records were taken from. Other threads read it. */
+    private final Map<String, String> topicIds = new ConcurrentHashMap<>();
+
+    /** When the records of the latest list were taken. */
+    private long listedNanos = System.nanoTime();
 
     /** The token of the latest list. */
     private String token = NO_TOKEN;
@@ -119,6 +130,7 @@ public final class MemberConsumer implements GroupClient {
         try {
             return take(receipt, response, wait, maxRecords, maxBytes);
         } finally {
+            listedNanos = System.nanoTime();
             receipt.local().finished().thenRun(() -> response.set(0));
         }
     }
@@ -149,21 +161,47 @@ public final class MemberConsumer implements GroupClient {
      * Starts a stream at the first uncommitted record, and ends the previous stream.
      *
      * @param limit the number of records after which it ends
-     * @param lastEvent the offsets up to which the client has received the previous stream, if it says so
+     * @param lastEvent what the client has received of the previous stream, if it says so
      */
-    public void beginStream(Receipt receipt, long limit, Optional<Map<TopicPartition, Long>> lastEvent) {
-        Map<TopicPartition, Long> received = lastEvent.orElse(Map.of());
-        given.confirm(received);
+    public void beginStream(Receipt receipt, long limit, Optional<LastEvent> lastEvent) {
+        lastEvent.ifPresent(this::confirm);
         if (lastEvent.isPresent() && streamLeft >= 0) {
-            rewind(given.unconfirmed());
+            // An automatic commit may have passed records that lay unread in a socket.
+            Map<TopicPartition, Long> unread = streamed.unconfirmed();
+            given.forget(unread.keySet());
+            fetcher.seek(unread);
+            unread.forEach(this::markReceivedUpTo);
         }
         settle();
         autoCommit();
         rewind(given.first());
         last = receipt;
         streamLeft = limit;
-        receivedBefore.clear();
-        receivedBefore.putAll(received);
+        receivedBefore = new LastEvent(
+                new HashMap<>(lastEvent.map(LastEvent::next).orElse(Map.of())),
+                lastEvent.map(LastEvent::topicIds).orElse(Map.of()));
+    }
+
+    private void confirm(LastEvent event) {
+        given.confirm(event.offsetsIn(topicIds));
+        streamed.confirm(event.offsetsIn(topicIds));
+    }
+
+    private void markReceivedUpTo(TopicPartition partition, long next) {
+        given.add(partition, next - 1);
+        given.confirm(Map.of(partition, next));
+    }
+
+    /** The id of a topic that records were given out of. Any thread may ask. */
+    public Optional<String> topicId(String topic) {
+        return Optional.ofNullable(topicIds.get(topic));
+    }
+
+    /** A read that has arrived before the latest list was made shows that the client has given that list up. */
+    public void nextReadArrivedAt(long nanos) {
+        if (streamLeft < 0 && nanos - listedNanos < 0) {
+            rewind(given.unconfirmed());
+        }
     }
 
     /** The next records of the stream that began with this receipt; empty if it has ended. */
@@ -177,6 +215,7 @@ public final class MemberConsumer implements GroupClient {
         try {
             var records = take(receipt, step, wait, (int) Math.min(maxRecords, streamLeft), maxBytes);
             skipReceived(records);
+            records.forEach(record -> streamed.add(MemberFetcher.partition(record), record.offset()));
             streamLeft -= records.size();
             long bytes = records.stream().mapToLong(RecordSize::total).sum();
             boolean caughtUp = records.size() < maxRecords && bytes < maxBytes;
@@ -188,8 +227,8 @@ public final class MemberConsumer implements GroupClient {
     }
 
     /**
-     * Commits everything that the client has received. For an open stream this is the client's word that it has read to
-     * the end.
+     * Commits everything that the client has received. An open stream may have gone silent at any record, so it needs the client's
+     * last event.
      *
      * @throws HttpError with 409 if records that were given out stay uncommitted
      */
@@ -197,11 +236,10 @@ public final class MemberConsumer implements GroupClient {
         boolean complete = !takenOver && dropped.isEmpty();
         if (streamLeft <= 0 || isStreamBroken()) {
             complete &= settle();
-        } else if (!given.unconfirmed().isEmpty() && fetcher.hasBacklog()) {
+        } else if (!given.unconfirmed().isEmpty()) {
             throw HttpError.coded(
-                    MemberErrors.CONFLICT, "Records of the stream are still in flight; name the offsets to commit");
-        } else {
-            given.confirm(given.next());
+                    MemberErrors.CONFLICT,
+                    "The node cannot tell which records of an open stream have arrived; name the offsets to commit, or add last_event_id=");
         }
         commitConfirmed();
         takenOver = false;
@@ -214,8 +252,25 @@ public final class MemberConsumer implements GroupClient {
         }
     }
 
+    /** Commits the records up to an event of a stream. */
+    public void commitUpTo(LastEvent event) {
+        Map<TopicPartition, Long> offsets = event.offsetsIn(topicIds);
+        if (!given.next().keySet().containsAll(offsets.keySet()) && (takenOver || !dropped.isEmpty())) {
+            throw HttpError.coded(
+                    MemberErrors.CONFLICT,
+                    "The group rebalanced or a node failed; read the records again, or name the offsets to commit");
+        }
+        confirm(event);
+        commitConfirmed();
+    }
+
     /** Commits these offsets, each the next to be read. */
     public void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        store(offsets);
+        offsets.forEach((partition, offset) -> streamed.committed(partition, offset.offset()));
+    }
+
+    private void store(Map<TopicPartition, OffsetAndMetadata> offsets) {
         fetcher.consumer().commitSync(offsets);
         dropped.removeAll(offsets.keySet());
         offsets.forEach((partition, offset) -> given.committed(partition, offset.offset()));
@@ -284,6 +339,10 @@ public final class MemberConsumer implements GroupClient {
                         payload >= descriptor().settings().minBytes() ? 0 : Math.max(0, deadline - System.nanoTime());
                 var record = fetcher.next(Duration.ofNanos(Math.min(leftNanos, POLL_NANOS)));
                 if (record != null) {
+                    if (records.isEmpty()
+                            || !records.get(records.size() - 1).topic().equals(record.topic())) {
+                        fetcher.topicId(record.topic()).ifPresent(id -> topicIds.put(record.topic(), id.toString()));
+                    }
                     records.add(record);
                     given.add(MemberFetcher.partition(record), record.offset());
                     dropped.remove(MemberFetcher.partition(record));
@@ -306,20 +365,20 @@ public final class MemberConsumer implements GroupClient {
     }
 
     /**
-     * After a rebalance or takeover only the client knows what it has received. An offset beyond the end of its partition is
-     * ignored, because it belongs to an earlier topic of that name.
+     * After a rebalance or takeover only the client knows what it has received. An offset of an earlier topic of that name is
+     * ignored, and so is one beyond the end of its partition.
      */
     private void skipReceived(List<ConsumerRecord<byte[], byte[]>> records) {
         for (ConsumerRecord<byte[], byte[]> record : List.copyOf(records)) {
             TopicPartition partition = MemberFetcher.partition(record);
-            Long next = receivedBefore.remove(partition);
+            Long next = receivedBefore.next().remove(partition);
             if (next != null
+                    && !receivedBefore.isOfAnother(record.topic(), topicIds)
                     && next > record.offset()
                     && next <= fetcher.consumer().endOffsets(Set.of(partition)).getOrDefault(partition, 0L)) {
                 records.removeIf(taken -> MemberFetcher.partition(taken).equals(partition));
                 fetcher.seek(Map.of(partition, next));
-                given.add(partition, next - 1);
-                given.confirm(Map.of(partition, next));
+                markReceivedUpTo(partition, next);
             }
         }
     }
@@ -340,6 +399,7 @@ public final class MemberConsumer implements GroupClient {
         Map<TopicPartition, Long> undelivered = given.unconfirmed();
         rewind(undelivered);
         last = null;
+        streamed.clear();
         streamLeft = -1;
         return undelivered.isEmpty();
     }
@@ -386,13 +446,16 @@ public final class MemberConsumer implements GroupClient {
     private void commitConfirmed() {
         Map<TopicPartition, OffsetAndMetadata> offsets = confirmed();
         if (!offsets.isEmpty()) {
-            commit(offsets);
+            store(offsets);
         }
     }
 
     private void revoked(Collection<TopicPartition> partitions) {
         given.first().keySet().stream().filter(partitions::contains).forEach(dropped::add);
         given.forget(partitions);
+        streamed.forget(partitions);
+        topicIds.keySet()
+                .retainAll(assignment().stream().map(TopicPartition::topic).collect(Collectors.toSet()));
         window = new StreamWindow();
     }
 

@@ -19,6 +19,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
@@ -28,6 +29,7 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
 import org.apache.kafka.common.internals.Topic;
@@ -46,6 +48,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POSITION_POLL = Duration.ofMillis(10);
     private static final int MAX_WAIT_MS = 500;
+    private static final int NEW_PARTITIONS_MS = 30_000;
 
     /** What the two clients take, and what they add for each partition of the member's topics. */
     private static final long CLIENTS_BYTES = 384 << 10;
@@ -64,6 +67,10 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     private @Nullable MatchingTopics matching;
     private boolean mayHaveBacklog = true;
     private boolean isWeighed = true;
+
+    /** Whether the first assignment after a takeover is yet to be compared with the topics. */
+    private boolean mayLackPartitions;
+
     private long clientsBytes = CLIENTS_BYTES;
 
     /** Called when the member loses its position in partitions. */
@@ -77,6 +84,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         this.held = settings.readMemory().account(Caller.principal(descriptor.creator()));
         this.ofClients = settings.readMemory().ofReader(Caller.principal(descriptor.creator()));
         this.revocation = revocation;
+        mayLackPartitions = descriptor.epoch() > 1;
     }
 
     MemberDescriptor descriptor() {
@@ -107,12 +115,16 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         return buffer.poll();
     }
 
+    Optional<Uuid> topicId(String topic) {
+        return reader().topicId(topic);
+    }
+
     void putBack(ConsumerRecord<byte[], byte[]> record) {
         buffer.addFirst(record);
     }
 
     /** Whether there are records that were not given out yet, as far as the last fetch showed. */
-    boolean hasBacklog() {
+    private boolean hasBacklog() {
         return !buffer.isEmpty()
                 || reader().partitions().stream()
                         .anyMatch(partition -> reader().lag(partition).orElse(0) > 0);
@@ -223,6 +235,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     private boolean poll(Duration wait, boolean fetch) {
         try {
             pollGroup(Duration.ZERO);
+            findUnassignedPartitions();
             if (!fits()) {
                 revocation.revoked(consumer().assignment());
                 close(true);
@@ -237,6 +250,20 @@ final class MemberFetcher implements ConsumerRebalanceListener {
             return false;
         } finally {
             account();
+        }
+    }
+
+    private void findUnassignedPartitions() {
+        if (mayLackPartitions && !isWeighed) {
+            mayLackPartitions = false;
+            Set<String> topics = consumer().subscription();
+            boolean isClassic = !"consumer"
+                    .equalsIgnoreCase(descriptor.settings().consumer().get("group.protocol"));
+            if (isClassic
+                    && !topics.isEmpty()
+                    && UnassignedPartitions.mayExist(settings.clients(), descriptor, topics)) {
+                consumer().enforceRebalance("a partition has no member");
+            }
         }
     }
 
@@ -356,6 +383,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         // Static membership: a node that takes the member over causes no rebalance.
         config.put("group.instance.id", instanceId(descriptor.id().name()));
         int maxPollMs = (int) settings.instanceTimeout().multipliedBy(2).toMillis();
+        config.put("metadata.max.age.ms", NEW_PARTITIONS_MS);
         config.put("max.poll.interval.ms", maxPollMs);
         // A rebalance may keep the connection to the coordinator silent for that long.
         config.put("connections.max.idle.ms", maxPollMs);

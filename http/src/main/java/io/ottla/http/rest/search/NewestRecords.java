@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -99,6 +100,7 @@ public final class NewestRecords implements AutoCloseable {
             if (search.remaining() == 0) {
                 throw HttpError.coded(NO_SUCH_KEY, "Topic " + bounds.name() + " has no committed record with this key");
             }
+            search.rest().forEach(this::requireNoOpenTransaction);
             if (search.remaining() == offsets) {
                 throw reader.whyNothing("The leader of a partition does not answer; retry the request");
             }
@@ -115,9 +117,20 @@ public final class NewestRecords implements AutoCloseable {
                         .orElse(Long.MAX_VALUE);
                 ranges.put(
                         new TopicPartition(bounds.name(), partition),
-                        new Range(range.first(), Math.min(until, range.readable())));
+                        new Range(range.first(), Math.min(until, range.end())));
             });
             return ranges;
+        }
+
+        /** A search waits for the end of a transaction, because the key may have a newer record behind it. */
+        private void requireNoOpenTransaction(TopicPartition partition, Range rest) {
+            TopicBounds.Range range = Objects.requireNonNull(bounds.partitions().get(partition.partition()));
+            if (range.readable() < range.end() && rest.until() == range.end()) {
+                throw HttpError.of(
+                        503,
+                        "An open transaction holds back the newest records of partition " + partition.partition()
+                                + "; retry the request");
+            }
         }
 
         private HttpResponse unfinished(TopicSearch search) {

@@ -88,7 +88,8 @@ public record RecordStreams(BoundsLookups lookups, ReaderPool pool) {
         Supplier<CompletionStage<Planned>> planning = () -> lookups.of(topic, partitions, wanted.isolation())
                 .thenComposeAsync(
                         bounds -> atTime(start, bounds)
-                                .thenApply(found -> new Planned(bounds, StartPlan.of(start, bounds, found))),
+                                .thenApply(found -> new Planned(
+                                        bounds, StartPlan.of(start, bounds, found, TopicFrames.nowSeconds()))),
                         call.system().executionContext());
         // A lookup may have the id of a deleted topic and the offsets of its successor, so a gap is looked at twice.
         return planning.get()
@@ -107,7 +108,12 @@ public record RecordStreams(BoundsLookups lookups, ReaderPool pool) {
         Optional<Position.Topic> topic = Optional.of(bounds.topic())
                 .filter(any -> pool.settings().allows().test(Capability.STREAM_POSITIONS));
         TopicFrames frames = new TopicFrames(
-                wanted.kind(), wanted.notices(), wanted.format(), Position.of(topic, plan.offsets()), wanted.limit());
+                wanted.kind(),
+                wanted.notices(),
+                wanted.format(),
+                plan.position(bounds, topic),
+                wanted.limit(),
+                wanted.isLive());
         List<ByteString> opening = frames.opening(plan.gap());
         Rights rights = call.rights();
         AclResource resource = AclResource.topic(bounds.name());
@@ -122,7 +128,7 @@ public record RecordStreams(BoundsLookups lookups, ReaderPool pool) {
                 }))
                 .takeWhile(rendered -> !rendered.isLast(), true)
                 .mapConcat(Rendered::frames)
-                .concatLazy(Source.lazySource(() -> frames.closing(wanted.isLive())))
+                .concatLazy(Source.lazySource(frames::closing))
                 .prepend(Source.from(opening));
         return StreamAnswer.ofFrames(
                 call, pool.settings().readMemory(), plan.offsets().size(), chunks);
@@ -130,12 +136,15 @@ public record RecordStreams(BoundsLookups lookups, ReaderPool pool) {
 
     private Source<Batch, NotUsed> batches(Call call, Wanted wanted, TopicBounds bounds, StartPlan plan) {
         List<Cursor> cursors = new ArrayList<>();
-        boolean isAtEnd = true;
+        boolean isAtEnd = plan.earlierEpochs().isEmpty();
         for (Map.Entry<Integer, TopicBounds.Range> one : bounds.partitions().entrySet()) {
             long start = Objects.requireNonNull(plan.offsets().get(one.getKey()));
             long end = one.getValue().readable();
-            cursors.add(new Cursor(
-                    new TopicPartition(bounds.name(), one.getKey()), start, wanted.isLive() ? Long.MAX_VALUE : end));
+            Cursor cursor = new Cursor(
+                    new TopicPartition(bounds.name(), one.getKey()), start, wanted.isLive() ? Long.MAX_VALUE : end);
+            int epoch = one.getValue().epoch();
+            cursor.setEpochs(plan.earlierEpochs().getOrDefault(one.getKey(), epoch), epoch);
+            cursors.add(cursor);
             isAtEnd &= start == end;
         }
         Selection selection =

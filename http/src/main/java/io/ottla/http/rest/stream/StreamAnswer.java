@@ -111,17 +111,16 @@ public final class StreamAnswer {
      * The answer of a member of a consumer group.
      *
      * @param memory counts the large records that wait for the client
-     * @param ids empty if events are to have none
      * @param records what comes, some records at a time
      */
     public static HttpResponse of(
             Call call,
             ReadMemory memory,
-            Optional<EventIds> ids,
+            EventIds ids,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        List<ByteString> opening = opening(call, ids.flatMap(EventIds::first));
-        return answer(call, memory, 0, frames(call, opening, ids, format, records), false, NO_DIALOGUE);
+        List<ByteString> opening = opening(call, ids.first());
+        return answer(call, memory, 0, frames(call, opening, Optional.of(ids), format, records), false, NO_DIALOGUE);
     }
 
     /** An answer without event ids. If the records fail with an {@link HttpError}, that error is its last element. */

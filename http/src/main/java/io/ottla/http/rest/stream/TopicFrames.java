@@ -19,7 +19,6 @@ import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -45,14 +44,18 @@ final class TopicFrames {
     private final ChosenFormats format;
     private final Position position;
     private final PositionWriter positions = new PositionWriter();
+    private final boolean isLive;
+    private final long openedSeconds = nowSeconds();
     private long left;
     private Optional<HttpError> failure = Optional.empty();
 
     /**
      * @param notices whether the client has asked for elements other than records
      * @param position where the stream begins; it is changed
+     * @param isLive whether the stream has no end of its own
      */
-    TopicFrames(StreamKind kind, boolean notices, ChosenFormats format, Position position, long limit) {
+    TopicFrames(StreamKind kind, boolean notices, ChosenFormats format, Position position, long limit, boolean isLive) {
+        this.isLive = isLive;
         this.kind = kind;
         this.notices = notices;
         this.format = format;
@@ -74,10 +77,12 @@ final class TopicFrames {
         left -= records.size();
         boolean whole = records.size() == batch.records().size();
         List<ByteString> frames = new ArrayList<>();
-        if (records.isEmpty()) {
-            frames.addAll(pass(batch.passed()) ? progress() : List.of());
+        batch.epochs().forEach(position::setEpoch);
+        if (!records.isEmpty()) {
+            render(records, whole ? Optional.of(batch) : Optional.empty(), frames);
         } else {
-            render(records, whole ? batch.passed() : Map.of(), frames);
+            pass(batch);
+            frames.addAll(batch.gap().isEmpty() ? progress() : List.of());
         }
         if (left > 0 && batch.gap().isPresent()) {
             Gap gap = batch.gap().get();
@@ -99,15 +104,18 @@ final class TopicFrames {
     /**
      * What follows the last batch.
      *
-     * @param isLive whether the stream has no end of its own
      * @return fails if a gap has ended the stream
      */
-    Source<ByteString, NotUsed> closing(boolean isLive) {
+    Source<ByteString, NotUsed> closing() {
         if (failure.isPresent()) {
             return Source.failed(failure.get());
         }
         List<ByteString> frames = new ArrayList<>();
         boolean complete = left == 0 || !isLive;
+        if (left > 0 && !isLive && position.wholeAtSeconds() > 0) {
+            position.setWholeAt(openedSeconds);
+            frames.addAll(notices ? List.of() : progress());
+        }
         if (complete && notices) {
             frames.add(notice("end", Json.object().put("end", true)));
         }
@@ -117,7 +125,7 @@ final class TopicFrames {
         return Source.from(frames);
     }
 
-    private void render(List<SharedRecord> records, Map<Integer, Long> passed, List<ByteString> frames) {
+    private void render(List<SharedRecord> records, Optional<Batch> ended, List<ByteString> frames) {
         int each = kind == StreamKind.SOCKET ? 1 : records.size();
         for (int from = 0; from < records.size(); from += each) {
             JsonBuffer json = new JsonBuffer(expectedBytes(records.subList(from, from + each)));
@@ -126,7 +134,7 @@ final class TopicFrames {
                 SharedRecord shared = records.get(index);
                 position.set(shared.record().partition(), shared.record().offset() + 1);
                 if (index == records.size() - 1) {
-                    pass(passed);
+                    ended.ifPresent(this::pass);
                 }
                 write(shared, output, json);
             }
@@ -161,16 +169,18 @@ final class TopicFrames {
         return (int) Math.min(bytes, MAX_EXPECTED_BYTES);
     }
 
-    /** Returns whether the position has changed. */
-    private boolean pass(Map<Integer, Long> passed) {
-        boolean changed = false;
-        for (Map.Entry<Integer, Long> next : passed.entrySet()) {
-            if (next.getValue() > position.offset(next.getKey()).orElse(0)) {
-                position.set(next.getKey(), next.getValue());
-                changed = true;
-            }
+    /** Takes what follows the last record of a batch. */
+    private void pass(Batch batch) {
+        batch.passed()
+                .forEach((partition, next) -> position.set(
+                        partition, Math.max(next, position.offset(partition).orElse(0))));
+        if (batch.isAtEnd() && position.wholeAtSeconds() > 0) {
+            position.setWholeAt(nowSeconds());
         }
-        return changed;
+    }
+
+    static long nowSeconds() {
+        return System.currentTimeMillis() / 1_000;
     }
 
     private List<ByteString> progress() {
@@ -188,7 +198,7 @@ final class TopicFrames {
         ObjectNode content = Json.object();
         ArrayNode partitions = content.putObject("gap")
                 .put("message", gap.message())
-                .put("topic_recreated", gap.recreated())
+                .put("cause", gap.cause().name())
                 .putArray("partitions");
         gap.moves()
                 .forEach(move -> partitions

@@ -5,10 +5,13 @@ import io.ottla.http.rest.format.DataFormat;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.web.endpoint.HttpError;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads keys and values of produce requests. */
-record DataParts(SchemaFormats schemas) {
+record DataParts(SchemaFormats schemas, boolean strict) {
+    private static final Set<String> FIELDS =
+            Set.of("type", "data", "schema", "schema_id", "schema_version", "subject", "subject_name_strategy", "size");
     private static final int UNPROCESSABLE = 422;
 
     /**
@@ -23,12 +26,23 @@ record DataParts(SchemaFormats schemas) {
         if (!field.isObject()) {
             throw HttpError.of(400, "A key or value must be a JSON object with type and data");
         }
+        requireOnly(field, FIELDS);
         JsonNode data = field.path("data");
         Optional<String> type = Fields.text(field, "type");
         if (type.isPresent() && !SchemaFormats.TYPES.contains(type.get())) {
             return plain(type.get(), data);
         }
         return bySchema(topic, key, type, field, data);
+    }
+
+    /** A misspelt field would be dropped, and a record without its value deletes its key (safety rule S4). */
+    void requireOnly(JsonNode object, Set<String> known) {
+        object.fieldNames().forEachRemaining(name -> {
+            if (strict && !known.contains(name)) {
+                throw HttpError.of(
+                        400, "The field " + name + " is unknown; correct it, or add strict=false to drop it");
+            }
+        });
     }
 
     private static DataPart plain(String type, JsonNode data) {

@@ -85,7 +85,7 @@ record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats 
                                 MEMBER + "/offsets",
                                 "Commit what was given out, or these offsets to be read next",
                                 committing())
-                        .asking(RECEIVED)
+                        .asking(RECEIVED, "last_event_id")
                         .taking("CommitRequest")
                         .with(204));
     }
@@ -108,7 +108,9 @@ record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats 
     private Handler reading() {
         return cluster.in((call, links) -> {
             ChosenFormats format = ChosenFormats.of(call, schemas);
+            long arrivedNanos = System.nanoTime();
             return members.read(call, id(call), MemberConsumer.class, (consumer, receipt) -> {
+                consumer.nextReadArrivedAt(arrivedNanos);
                 confirm(call, consumer);
                 return StreamAnswer.isWanted(call)
                         ? stream(call, format, consumer, receipt)
@@ -150,7 +152,7 @@ record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats 
         HttpResponse response = StreamAnswer.of(
                 call,
                 cluster.readMemory(),
-                autoCommit ? Optional.of(new MemberPositions(call)) : Optional.empty(),
+                new MemberPositions(call, consumer::topicId),
                 format,
                 records.filter(some -> !some.isEmpty()));
         consumer.beginStream(
@@ -195,7 +197,7 @@ record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats 
             MemberRights.require(call.rights(), consumer.descriptor(), AclOperation.READ, offsets.keySet());
             consumer.commit(offsets);
         } else {
-            consumer.commitDelivered();
+            MemberPositions.receivedBy(call).ifPresentOrElse(consumer::commitUpTo, consumer::commitDelivered);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.http.rest.v3;
 
+import io.ottla.http.rest.member.LastEvent;
 import io.ottla.http.rest.member.MemberConsumer;
 import io.ottla.http.rest.stream.EventIds;
 import io.ottla.web.endpoint.Call;
@@ -7,21 +8,29 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** The event ids of a member's stream: {@code orders:0:15,orders:1:20} names the next offset of each partition so far. */
+/**
+ * The event ids of a member's stream: {@code orders:0:15,orders:1:20,orders@ID} names the next offset of each partition so far, and the
+ * id of each topic.
+ */
 final class MemberPositions implements EventIds {
-    private static final Pattern ENTRY = Pattern.compile("([^:]+):(\\d{1,9}):(\\d{1,18})");
+    private static final Pattern OFFSET = Pattern.compile("([^:]+):(\\d{1,9}):(\\d{1,18})");
+    private static final Pattern TOPIC_ID = Pattern.compile("([^@]+)@([\\w-]+)");
 
     private final Map<String, Long> next = new TreeMap<>();
-
+    private final Map<String, String> topicIds = new TreeMap<>();
+    private final Function<String, Optional<String>> idOfTopic;
     private final boolean resumes;
 
-    MemberPositions(Call call) {
+    MemberPositions(Call call, Function<String, Optional<String>> idOfTopic) {
+        this.idOfTopic = idOfTopic;
         resumes = EventIds.last(call).isPresent();
     }
 
@@ -33,27 +42,37 @@ final class MemberPositions implements EventIds {
 
     @Override
     public String after(ConsumerRecord<?, ?> record) {
+        idOfTopic.apply(record.topic()).ifPresent(id -> {
+            if (!id.equals(topicIds.put(record.topic(), id))) {
+                next.keySet().removeIf(partition -> partition.startsWith(record.topic() + ":"));
+            }
+        });
         next.put(record.topic() + ":" + record.partition(), record.offset() + 1);
-        return next.entrySet().stream()
-                .map(entry -> entry.getKey() + ":" + entry.getValue())
+        return Stream.concat(
+                        next.entrySet().stream().map(entry -> entry.getKey() + ":" + entry.getValue()),
+                        topicIds.entrySet().stream().map(entry -> entry.getKey() + "@" + entry.getValue()))
                 .collect(Collectors.joining(","));
     }
 
-    /** The offsets in the call's last event id, if it has one. Entries of another form confirm nothing. */
-    static Optional<Map<TopicPartition, Long>> receivedBy(Call call) {
-        return EventIds.last(call).map(MemberPositions::offsets);
+    /** The call's last event id, if it has one. Entries of another form confirm nothing. */
+    static Optional<LastEvent> receivedBy(Call call) {
+        return EventIds.last(call).map(MemberPositions::parse);
     }
 
-    private static Map<TopicPartition, Long> offsets(String id) {
+    private static LastEvent parse(String id) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
+        Map<String, String> ids = new HashMap<>();
         for (String text : id.split(",", -1)) {
-            Matcher entry = ENTRY.matcher(text);
-            if (entry.matches()) {
+            Matcher offset = OFFSET.matcher(text);
+            Matcher topic = TOPIC_ID.matcher(text);
+            if (offset.matches()) {
                 offsets.put(
-                        new TopicPartition(entry.group(1), Integer.parseInt(entry.group(2))),
-                        Long.parseLong(entry.group(3)));
+                        new TopicPartition(offset.group(1), Integer.parseInt(offset.group(2))),
+                        Long.parseLong(offset.group(3)));
+            } else if (topic.matches()) {
+                ids.put(topic.group(1), topic.group(2));
             }
         }
-        return offsets;
+        return new LastEvent(offsets, ids);
     }
 }

@@ -7,6 +7,7 @@ import io.ottla.web.endpoint.HttpError;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.header.Headers;
@@ -22,6 +23,23 @@ import org.jspecify.annotations.Nullable;
  */
 record Outgoing(ProducerRecord<byte[], byte[]> record, DataPart key, DataPart value) {
     private static final int NEGATIVE_PARTITION = 40402;
+    private static final Set<String> HEADER_FIELDS = Set.of("name", "value");
+
+    /** Those of a request, of an entry of a batch, and of a record that was read and is sent back. */
+    private static final Set<String> FIELDS = Set.of(
+            "partition_id",
+            "key",
+            "value",
+            "headers",
+            "timestamp",
+            "id",
+            "cluster_id",
+            "topic_name",
+            "offset",
+            "position",
+            "delivery_count",
+            "receipt",
+            "lease_ms");
 
     /**
      * Reads a record of a request.
@@ -32,6 +50,8 @@ record Outgoing(ProducerRecord<byte[], byte[]> record, DataPart key, DataPart va
         if (!request.isObject()) {
             throw HttpError.of(400, "A record must be a JSON object");
         }
+        parts.requireOnly(request, FIELDS);
+        Fields.list(request, "headers").forEach(header -> parts.requireOnly(header, HEADER_FIELDS));
         Integer partition = Fields.number(request, "partition_id").orElse(null);
         if (partition != null && partition < 0) {
             throw HttpError.coded(NEGATIVE_PARTITION, "Invalid partition " + partition);

@@ -39,8 +39,8 @@ final class ProduceEndpoints {
             RestSettings settings,
             ProduceThrottle throttle) {
         this.cluster = cluster;
-        Function<Call, RecordProducer> producer =
-                call -> new RecordProducer(sender, new DataParts(schemas.askedBy(call)), throttle);
+        Function<Call, RecordProducer> producer = call -> new RecordProducer(
+                sender, new DataParts(schemas.askedBy(call), SchemaFormats.isStrict(call)), throttle);
         this.flow = call -> new ProduceFlow(producer.apply(call), settings.longestProduce());
         this.batch = producer.andThen(ProduceBatch::new);
     }

@@ -34,7 +34,7 @@ final class TopicLife {
         Map<Integer, Long> next = new HashMap<>();
         for (JsonNode element : elements) {
             String position = element.path("position").asText();
-            if (element.at("/gap/topic_recreated").asBoolean()) {
+            if (isOfNewTopic(element)) {
                 life = lives.subList(lives.indexOf(life) + 1, lives.size()).stream()
                         .filter(later -> position.startsWith(later.id))
                         .findFirst()
@@ -57,6 +57,10 @@ final class TopicLife {
                 .sum();
     }
 
+    private static boolean isOfNewTopic(JsonNode element) {
+        return element.at("/gap/cause").asText().equals("TOPIC_RECREATED");
+    }
+
     private void checkRecord(JsonNode record, Map<Integer, Long> next) {
         int number = record.path("partition_id").asInt();
         long offset = record.path("offset").asLong();
@@ -71,7 +75,7 @@ final class TopicLife {
             int number = move.path("partition_id").asInt();
             long to = move.path("next_offset").asLong();
             assertThat(to).as("the end of %s", notice).isLessThanOrEqualTo(trimmed.getOrDefault(number, 0L));
-            if (!notice.at("/gap/topic_recreated").asBoolean()) {
+            if (!isOfNewTopic(notice)) {
                 long from = move.path("offset").asLong();
                 assertThat(from)
                         .as("the start of %s", notice)

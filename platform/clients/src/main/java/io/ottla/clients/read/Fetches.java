@@ -143,7 +143,7 @@ final class Fetches {
             FetchRequest.PartitionData request,
             FetchResponseData.@Nullable PartitionData answer,
             BrokerFetches broker) {
-        if (!leaders.accepts(partition.id.topic(), leader.topicId())) {
+        if (!leaders.accepts(partition.id.topic(), leader.topicId()) || partition.ignores(request)) {
             broker.endSession();
             return;
         }

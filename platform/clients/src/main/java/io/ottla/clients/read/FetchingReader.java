@@ -65,6 +65,22 @@ public final class FetchingReader implements RecordReader {
     }
 
     @Override
+    public void confirm(TopicPartition partition, int epoch) {
+        fetches.drop(read(partition));
+        read(partition).doubt(epoch);
+    }
+
+    @Override
+    public int epoch(TopicPartition partition) {
+        return read(partition).epoch();
+    }
+
+    @Override
+    public Optional<Uuid> topicId(String topic) {
+        return fetches.leaders.topicId(topic);
+    }
+
+    @Override
     public void remove(Collection<TopicPartition> partitions) {
         for (TopicPartition partition : List.copyOf(partitions)) {
             Optional.ofNullable(fetches.partitions.remove(partition)).ifPresent(fetches::drop);

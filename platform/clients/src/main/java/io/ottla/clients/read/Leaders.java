@@ -83,6 +83,10 @@ final class Leaders {
         }
     }
 
+    Optional<Uuid> topicId(String topic) {
+        return Optional.ofNullable(ids.get(topic)).filter(id -> !id.equals(Uuid.ZERO_UUID));
+    }
+
     boolean accepts(String topic, Uuid id) {
         return expected.getOrDefault(topic, id).equals(id);
     }

@@ -31,6 +31,9 @@ final class ReadPartition {
     /** Of the offset before the position. */
     private int epoch = NO_EPOCH;
 
+    /** Whether the next fetch asks any leader for the records of that epoch. */
+    private boolean doubted;
+
     /** The leader that has last answered a fetch at its position. */
     private Leaders.@Nullable Leader answeredBy;
 
@@ -57,8 +60,20 @@ final class ReadPartition {
         drop();
         position = offset;
         epoch = NO_EPOCH;
+        doubted = false;
         needsReset = false;
         end = OptionalLong.empty();
+    }
+
+    int epoch() {
+        return epoch;
+    }
+
+    /** The records before the position are of this epoch or earlier ones, and may be gone. */
+    void doubt(int ofRecords) {
+        moveTo(position);
+        epoch = ofRecords;
+        doubted = true;
     }
 
     void drop() {
@@ -70,10 +85,11 @@ final class ReadPartition {
 
     /** A new leader is asked whether it has the last record that was read (KIP-320). */
     FetchRequest.PartitionData request(Leaders.Leader leader, int maxBytes) {
-        boolean compares = epoch != NO_EPOCH
-                && answeredBy != null
-                && answeredBy.topicId().equals(leader.topicId())
-                && !answeredBy.epoch().equals(leader.epoch());
+        boolean compares = doubted
+                || (epoch != NO_EPOCH
+                        && answeredBy != null
+                        && answeredBy.topicId().equals(leader.topicId())
+                        && !answeredBy.epoch().equals(leader.epoch()));
         return new FetchRequest.PartitionData(
                 Uuid.ZERO_UUID,
                 position,
@@ -83,7 +99,13 @@ final class ReadPartition {
                 compares ? Optional.of(epoch) : Optional.empty());
     }
 
+    /** Whether a fetch that was sent before the doubt cannot answer it. */
+    boolean ignores(FetchRequest.PartitionData request) {
+        return doubted && !request.lastFetchedEpoch.equals(Optional.of(epoch));
+    }
+
     void answeredBy(Leaders.Leader leader) {
+        doubted = false;
         answeredBy = leader;
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.clients.read;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -42,6 +43,18 @@ public interface RecordReader extends AutoCloseable {
      * missing. Remove the partitions of another id before.
      */
     void expect(String topic, Uuid id);
+
+    /**
+     * Has the leader confirm that it holds the records that the log had before the position in this leader epoch (KIP-320). If it does
+     * not, the position moves. The answer has come when the partition has a {@link #lag}.
+     */
+    void confirm(TopicPartition partition, int epoch);
+
+    /** The leader epoch of the offset before the position; negative if the position has not advanced since it was set. */
+    int epoch(TopicPartition partition);
+
+    /** The id of a topic that is being read, as of the last answer of the cluster. */
+    Optional<Uuid> topicId(String topic);
 
     /** Stops reading these partitions. */
     void remove(Collection<TopicPartition> partitions);

@@ -82,7 +82,6 @@ public final class GetCommand implements Callable<Integer> {
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         try (Consumer<byte[], byte[]> consumer = new TailConsumer(settings, console.err())) {
             TailReader reader = TailReader.of(cluster, consumer, topic, partition, true, console.err());
-            reader.heldBack().ifPresent(remark -> console.err().println("ottla: " + remark));
             return newest(reader, new RecordFilter(decoder, Optional.of(key), Optional.empty(), List.of()))
                     .map(record -> print(record, new Decodings(decoder, console.err())))
                     .orElseGet(() -> noValue("topic '" + topic + "' has no committed record with this key"));
@@ -92,13 +91,15 @@ public final class GetCommand implements Callable<Integer> {
     }
 
     private Optional<ConsumerRecord<byte[], byte[]>> newest(TailReader reader, RecordFilter filter) {
+        Optional<String> heldBack = reader.heldBack();
         TopicSearch search = reader.backwards(filter);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         Optional<ConsumerRecord<byte[], byte[]>> found =
                 search.next(1, () -> System.nanoTime() - deadline > 0).stream().findFirst();
         if (found.isEmpty() && search.remaining() > 0) {
-            throw new CommandFailure("the search has not finished after " + timeoutSeconds + " s, and "
-                    + search.remaining() + " offsets are left; raise --timeout, or name the --partition");
+            throw new CommandFailure(
+                    "the search has not finished after " + timeoutSeconds + " s, and " + search.remaining()
+                            + " offsets are left; " + heldBack.orElse("raise --timeout, or name the --partition"));
         }
         if (filter.undecoded() > 0) {
             String doubt = "the key of " + Words.count(filter.undecoded(), "record")

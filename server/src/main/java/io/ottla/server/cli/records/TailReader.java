@@ -117,8 +117,9 @@ final class TailReader {
                         + Words.commas(held.keySet()));
     }
 
-    /** A search from the present ends to the starts. */
+    /** A search from the last written records to the starts. It waits for the transactions that are open now. */
     TopicSearch backwards(RecordFilter filter) {
+        written.forEach((partition, end) -> ends.merge(partition, end, Math::max));
         return new TopicSearch(RangeReader.of(consumer), rangesFrom(starts), true, filter);
     }
 

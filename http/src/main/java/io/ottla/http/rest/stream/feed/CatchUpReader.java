@@ -136,6 +136,9 @@ final class CatchUpReader implements Runnable {
                 .toList());
         reader.expect(feed.selection.topic(), feed.selection.topicId());
         feed.cursors().forEach(cursor -> reader.seek(cursor.partition(), cursor.next(), cursor.end()));
+        feed.cursors().stream()
+                .filter(Cursor::isUnconfirmed)
+                .forEach(cursor -> reader.confirm(cursor.partition(), cursor.epoch()));
         reader.onMove((partition, offset) -> {
             forgetRuns();
             feed.move(
@@ -158,10 +161,21 @@ final class CatchUpReader implements Runnable {
         Map<TopicPartition, List<SharedRecord>> polled = Run.grouped(reader.poll(POLL, feed::reserve));
         try {
             for (Cursor cursor : feed.cursors()) {
+                if (cursor.isUnconfirmed() && reader.lag(cursor.partition()).isPresent() && !feed.confirm(cursor)) {
+                    return false;
+                }
                 long position = reader.position(cursor.partition());
                 if (position > cursor.next()) {
                     List<SharedRecord> records = polled.getOrDefault(cursor.partition(), List.of());
-                    if (!offer(feed, cursor, Run.of(cursor.partition(), cursor.next(), position, records))) {
+                    if (!offer(
+                            feed,
+                            cursor,
+                            Run.of(
+                                    cursor.partition(),
+                                    cursor.next(),
+                                    position,
+                                    reader.epoch(cursor.partition()),
+                                    records))) {
                         return false;
                     }
                 }

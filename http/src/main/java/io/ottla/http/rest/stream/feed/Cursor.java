@@ -1,5 +1,6 @@
 package io.ottla.http.rest.stream.feed;
 
+import io.ottla.http.rest.stream.position.Position;
 import org.apache.kafka.common.TopicPartition;
 
 /** How far one stream has read one partition. Changed by the one reader that has the stream at a time. */
@@ -7,6 +8,11 @@ public final class Cursor {
     private final TopicPartition partition;
     private final long end;
     private long next;
+
+    /** A leader epoch in which the log had the records before {@link #next}, and the leader's when the stream began. */
+    private int epoch = Position.NO_EPOCH;
+
+    private int leaderEpoch = Position.NO_EPOCH;
 
     /**
      * A cursor.
@@ -18,6 +24,32 @@ public final class Cursor {
         this.partition = partition;
         this.next = next;
         this.end = end;
+    }
+
+    /** The log had the records before the cursor in the first epoch, and has a leader in the second. */
+    public void setEpochs(int known, int ofLeader) {
+        epoch = known;
+        leaderEpoch = ofLeader;
+    }
+
+    int epoch() {
+        return epoch;
+    }
+
+    int leaderEpoch() {
+        return leaderEpoch;
+    }
+
+    /** Whether the leader is yet to confirm that it has the records before the cursor. */
+    boolean isUnconfirmed() {
+        return epoch < leaderEpoch;
+    }
+
+    /** Returns whether the epoch is a later one. */
+    boolean raiseEpoch(int later) {
+        boolean rises = later > epoch;
+        epoch = Math.max(epoch, later);
+        return rises;
     }
 
     TopicPartition partition() {

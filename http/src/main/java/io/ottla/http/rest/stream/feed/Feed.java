@@ -48,6 +48,7 @@ final class Feed {
     /** Both follow the buffer's records. No record is added while a gap waits to be taken. */
     private final Map<Integer, Long> passed = new HashMap<>();
 
+    private final Map<Integer, Integer> epochs = new HashMap<>();
     private final Map<Integer, Gap.Move> moves = new TreeMap<>();
 
     private final ReadMemory.Account memory;
@@ -66,6 +67,7 @@ final class Feed {
     /** Whether the listener is yet to hear of something. */
     private boolean hasNews;
 
+    private boolean isAtEnd;
     private boolean lacksMemory;
     private boolean parked;
     private boolean finished;
@@ -123,6 +125,7 @@ final class Feed {
         if (!moves.isEmpty()) {
             return false;
         }
+        noteEpoch(cursor, run.epoch());
         long before = bytes;
         boolean fits = addAll(cursor, run.records());
         pool.buffered(bytes - before);
@@ -131,6 +134,25 @@ final class Feed {
         }
         notePassed(cursor.partition().partition(), cursor.next());
         return fits;
+    }
+
+    /** The leader has the records before the cursor. False while a gap waits, which the client must get with its earlier epoch. */
+    synchronized boolean confirm(Cursor cursor) {
+        if (moves.isEmpty()) {
+            noteEpoch(cursor, cursor.leaderEpoch());
+        }
+        return moves.isEmpty();
+    }
+
+    private void noteEpoch(Cursor cursor, int epoch) {
+        if (cursor.raiseEpoch(epoch)) {
+            epochs.put(cursor.partition().partition(), epoch);
+        }
+    }
+
+    /** Whether the buffer gets what is written as soon as it is fetched. */
+    synchronized void setAtEnd(boolean atEnd) {
+        isAtEnd = atEnd;
     }
 
     private boolean addAll(Cursor cursor, List<SharedRecord> records) {
@@ -311,13 +333,19 @@ final class Feed {
             records.add(shared);
         }
         count(-takenBytes);
-        if (!buffer.isEmpty() || (passed.isEmpty() && moves.isEmpty())) {
-            return new Taken(new Batch(records, Map.of(), Optional.empty()), charged);
+        Map<Integer, Integer> raised = Map.copyOf(epochs);
+        epochs.clear();
+        if (!buffer.isEmpty()) {
+            return new Taken(new Batch(raised, records, Map.of(), false, Optional.empty()), charged);
         }
         Batch last = new Batch(
+                raised,
                 records,
                 Map.copyOf(passed),
-                moves.isEmpty() ? Optional.empty() : Optional.of(new Gap(false, List.copyOf(moves.values()))));
+                isAtEnd,
+                moves.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new Gap(Gap.Cause.RECORDS_GONE, List.copyOf(moves.values()))));
         passed.clear();
         moves.clear();
         return new Taken(last, charged);

@@ -20,6 +20,9 @@ final class FeedSource extends GraphStage<SourceShape<Batch>> {
     /** How often a stream without records passes on how far it has got. */
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
+    /** After so many intervals without a batch, an empty one is sent. */
+    private static final int QUIET_INTERVALS = 3;
+
     /** About what a partition adds to the position that each record may carry. */
     private static final int POSITION_BYTES = 4;
 
@@ -50,9 +53,12 @@ final class FeedSource extends GraphStage<SourceShape<Batch>> {
             /** What waits for the caller's quota. */
             private @Nullable Batch delayed;
 
+            private int quietIntervals;
+
             @Override
             public void onTimer(Object key) {
                 Batch due = delayed;
+                quietIntervals += key.equals(PROGRESS) ? 1 : 0;
                 if (due == null) {
                     giveOut();
                 } else if (key.equals(QUOTA)) {
@@ -91,7 +97,8 @@ final class FeedSource extends GraphStage<SourceShape<Batch>> {
                     if (delayMs > 0) {
                         delayed = batch.isEmpty() ? null : batch;
                         scheduleOnce(QUOTA, Duration.ofMillis(delayMs));
-                    } else if (!batch.isEmpty()) {
+                    } else if (!batch.isEmpty() || quietIntervals >= QUIET_INTERVALS) {
+                        quietIntervals = 0;
                         push(out, batch);
                     } else if (feed.isExhausted()) {
                         feed.failure().ifPresentOrElse(this::failStage, () -> complete(out));

@@ -10,14 +10,18 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** All records that a partition has for a reader from the offset {@code from} up to {@code to}. Markers and aborted records leave holes. */
-record Run(TopicPartition partition, long from, long to, List<SharedRecord> records, long bytes) {
-    static Run of(TopicPartition partition, long from, long to, List<SharedRecord> records) {
+/**
+ * All records that a partition has for a reader from the offset {@code from} up to {@code to}. Markers and aborted records leave holes.
+ *
+ * @param epoch a leader epoch in which the log had them all
+ */
+record Run(TopicPartition partition, long from, long to, int epoch, List<SharedRecord> records, long bytes) {
+    static Run of(TopicPartition partition, long from, long to, int epoch, List<SharedRecord> records) {
         long bytes = 0;
         for (SharedRecord record : records) {
             bytes += record.bytes();
         }
-        return new Run(partition, from, to, records, bytes);
+        return new Run(partition, from, to, epoch, records, bytes);
     }
 
     /** The records of a poll, by partition. */
@@ -51,6 +55,7 @@ record Run(TopicPartition partition, long from, long to, List<SharedRecord> reco
                         partition,
                         from,
                         end,
+                        epoch,
                         records.stream()
                                 .filter(record -> record.record().offset() < end)
                                 .toList());

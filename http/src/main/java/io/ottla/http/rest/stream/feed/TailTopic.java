@@ -61,7 +61,7 @@ final class TailTopic {
         return feed.selection.topicId().equals(id)
                 && feed.cursors().stream().allMatch(cursor -> {
                     Partition partition = partitions.get(cursor.partition());
-                    return partition != null && cursor.next() >= partition.window.from();
+                    return partition != null && !cursor.isUnconfirmed() && cursor.next() >= partition.window.from();
                 });
     }
 
@@ -83,6 +83,7 @@ final class TailTopic {
         }
         if (covers(feed) && feed.cursors().stream().allMatch(cursor -> replay(feed, cursor))) {
             feeds.add(feed);
+            feed.setAtEnd(true);
             feed.cursors()
                     .forEach(cursor -> partition(cursor.partition()).cursors.put(feed, cursor));
             feed.wake();
@@ -111,7 +112,14 @@ final class TailTopic {
         partitions.forEach((id, partition) -> {
             long position = reader.position(id);
             if (position > partition.window.to()) {
-                deliver(partition, Run.of(id, partition.window.to(), position, polled.getOrDefault(id, List.of())));
+                deliver(
+                        partition,
+                        Run.of(
+                                id,
+                                partition.window.to(),
+                                position,
+                                reader.epoch(id),
+                                polled.getOrDefault(id, List.of())));
             }
         });
     }
@@ -215,6 +223,7 @@ final class TailTopic {
 
     private void remove(Feed feed) {
         feeds.remove(feed);
+        feed.setAtEnd(false);
         unwoken.remove(feed);
         for (Cursor cursor : feed.cursors()) {
             Partition partition = partitions.get(cursor.partition());

@@ -10,12 +10,20 @@ import org.apache.kafka.common.Uuid;
 
 /** How far a reader has got in a topic: for each partition, the offset that is to come next (safety rule H1). For one thread. */
 public final class Position {
+    /** Stands for a leader epoch that is not known. */
+    public static final int NO_EPOCH = -1;
+
     private final Optional<Topic> topic;
 
     /** Ascending. */
     private int[] partitions;
 
     private long[] offsets;
+
+    /** For each partition, a leader epoch in which its log had the records that were read. */
+    private int[] epochs;
+
+    private long wholeAtSeconds;
 
     /**
      * The topic of a position.
@@ -35,6 +43,8 @@ public final class Position {
         this.topic = topic;
         this.partitions = partitions;
         this.offsets = offsets;
+        epochs = new int[partitions.length];
+        Arrays.fill(epochs, NO_EPOCH);
     }
 
     /** Without a topic, it is written as a list of offsets, which nodes of every version read. */
@@ -68,25 +78,62 @@ public final class Position {
         return offsets[index];
     }
 
+    int epochAt(int index) {
+        return epochs[index];
+    }
+
     /** Empty for a partition that it does not name. */
     public OptionalLong offset(int partition) {
         int index = Arrays.binarySearch(partitions, partition);
         return index < 0 ? OptionalLong.empty() : OptionalLong.of(offsets[index]);
     }
 
+    /** A leader epoch in which the partition's log had the records that were read, or {@link #NO_EPOCH}. */
+    public int epoch(int partition) {
+        int index = Arrays.binarySearch(partitions, partition);
+        return index < 0 ? NO_EPOCH : epochs[index];
+    }
+
+    /** When the reader of a compacted topic last lacked no deletion, in seconds since 1970; 0 for another topic. */
+    public long wholeAtSeconds() {
+        return wholeAtSeconds;
+    }
+
+    /** Sets {@link #wholeAtSeconds}. */
+    public void setWholeAt(long seconds) {
+        wholeAtSeconds = seconds;
+    }
+
     /** This offset is to come next. */
     public void set(int partition, long offset) {
-        int index = Arrays.binarySearch(partitions, partition);
-        if (index < 0) {
-            index = -index - 1;
-            int after = partitions.length - index;
-            partitions = Arrays.copyOf(partitions, partitions.length + 1);
-            offsets = Arrays.copyOf(offsets, offsets.length + 1);
-            System.arraycopy(partitions, index, partitions, index + 1, after);
-            System.arraycopy(offsets, index, offsets, index + 1, after);
-            partitions[index] = partition;
-        }
+        int index = indexOf(partition);
         offsets[index] = offset;
+    }
+
+    /** Sets an {@link #epoch}. */
+    public void setEpoch(int partition, int epoch) {
+        int index = indexOf(partition);
+        epochs[index] = epoch;
+    }
+
+    /** A partition that it does not name yet begins at 0. */
+    private int indexOf(int partition) {
+        int index = Arrays.binarySearch(partitions, partition);
+        if (index >= 0) {
+            return index;
+        }
+        index = -index - 1;
+        int after = partitions.length - index;
+        partitions = Arrays.copyOf(partitions, partitions.length + 1);
+        offsets = Arrays.copyOf(offsets, partitions.length);
+        epochs = Arrays.copyOf(epochs, partitions.length);
+        System.arraycopy(partitions, index, partitions, index + 1, after);
+        System.arraycopy(offsets, index, offsets, index + 1, after);
+        System.arraycopy(epochs, index, epochs, index + 1, after);
+        partitions[index] = partition;
+        offsets[index] = 0;
+        epochs[index] = NO_EPOCH;
+        return index;
     }
 
     @Override

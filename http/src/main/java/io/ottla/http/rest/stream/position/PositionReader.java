@@ -52,15 +52,25 @@ public final class PositionReader {
     private Position read(Uuid id) {
         Position.Topic topic = new Position.Topic(id, (int) bits(Position.Topic.HASH_BITS));
         int[] partitions = partitions();
+        Position position = new Position(Optional.of(topic), partitions, column(partitions.length, Long.MAX_VALUE));
+        long[] epochs = column(partitions.length, Integer.MAX_VALUE);
+        for (int index = 0; index < partitions.length; index++) {
+            position.setEpoch(partitions[index], (int) epochs[index] - 1);
+        }
+        position.setWholeAt(number());
+        require(digits.length() * DIGIT_BITS - bit < DIGIT_BITS);
+        return position;
+    }
+
+    private long[] column(int size, long most) {
         long lowest = number();
         int width = (int) bits(DIGIT_BITS);
-        long[] offsets = new long[partitions.length];
-        for (int index = 0; index < offsets.length; index++) {
-            offsets[index] = lowest + bits(width);
-            require(offsets[index] >= 0);
+        long[] values = new long[size];
+        for (int index = 0; index < size; index++) {
+            values[index] = lowest + bits(width);
+            require(values[index] >= 0 && values[index] <= most);
         }
-        require(digits.length() * DIGIT_BITS - bit < DIGIT_BITS);
-        return new Position(Optional.of(topic), partitions, offsets);
+        return values;
     }
 
     private int[] partitions() {

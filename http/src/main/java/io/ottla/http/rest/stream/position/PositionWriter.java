@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.ottla.http.rest.format.JsonBuffer;
 import java.util.Arrays;
+import java.util.function.IntToLongFunction;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -14,12 +15,13 @@ import org.apache.kafka.common.Uuid;
  *   18 bits    the hash of the topic's name
  *   a number   how many runs of adjacent partitions follow
  *   each run   a number for the partitions that are left out before it, and one for its length
- *   a number   the lowest offset
- *   6 bits     a width
- *   each partition   its offset above the lowest, in that width
+ *   a column   the offsets
+ *   a column   the leader epochs plus one; all 0 where they would make the text longer than 6,000 characters
+ *   a number   {@link Position#wholeAtSeconds}
  * </pre>
  *
- * A number is its width in 6 bits, and then its bits. So 1,000 partitions take less than 6,000 characters while their offsets are
+ * A number is its width in 6 bits, and then its bits. A column is its lowest value as a number, a width in 6 bits, and for each
+ * partition its value above the lowest, in that width. So 1,000 partitions take less than 6,000 characters while their offsets are
  * within 34 billion of each other. For one thread.
  */
 public final class PositionWriter {
@@ -28,6 +30,10 @@ public final class PositionWriter {
 
     private static final byte[] DIGIT_BYTES = DIGITS.getBytes(US_ASCII);
     private static final int MAX_BITS_AT_ONCE = 48;
+    private static final int MAX_CHARS = 6_000;
+
+    /** What follows the offsets, beside the values of the epochs. */
+    private static final int TAIL_BITS = 96;
 
     private byte[] text = new byte[64];
     private int size;
@@ -68,7 +74,11 @@ public final class PositionWriter {
         append(idText);
         bits(topic.nameHash(), Position.Topic.HASH_BITS);
         writeRuns(position);
-        writeOffsets(position);
+        write(Column.of(position.size(), position::offsetAt));
+        Column epochs = Column.of(position.size(), index -> position.epochAt(index) + 1L);
+        boolean fits = size + ((long) epochs.size() * epochs.width() + TAIL_BITS) / DIGIT_BITS < MAX_CHARS;
+        write(fits || epochs.width() == 0 ? epochs : Column.of(position.size(), index -> 0));
+        number(position.wholeAtSeconds());
         bits(0, (DIGIT_BITS - pendingBits) % DIGIT_BITS);
     }
 
@@ -96,19 +106,24 @@ public final class PositionWriter {
         return end;
     }
 
-    private void writeOffsets(Position position) {
-        long lowest = Long.MAX_VALUE;
-        long highest = 0;
-        for (int index = 0; index < position.size(); index++) {
-            lowest = Math.min(lowest, position.offsetAt(index));
-            highest = Math.max(highest, position.offsetAt(index));
+    private record Column(int size, IntToLongFunction values, long lowest, int width) {
+        static Column of(int size, IntToLongFunction values) {
+            long lowest = Long.MAX_VALUE;
+            long highest = 0;
+            for (int index = 0; index < size; index++) {
+                lowest = Math.min(lowest, values.applyAsLong(index));
+                highest = Math.max(highest, values.applyAsLong(index));
+            }
+            lowest = Math.min(lowest, highest);
+            return new Column(size, values, lowest, PositionWriter.width(highest - lowest));
         }
-        lowest = Math.min(lowest, highest);
-        int width = width(highest - lowest);
-        number(lowest);
-        bits(width, DIGIT_BITS);
-        for (int index = 0; index < position.size(); index++) {
-            bits(position.offsetAt(index) - lowest, width);
+    }
+
+    private void write(Column column) {
+        number(column.lowest());
+        bits(column.width(), DIGIT_BITS);
+        for (int index = 0; index < column.size() && column.width() > 0; index++) {
+            bits(column.values().applyAsLong(index) - column.lowest(), column.width());
         }
     }
 

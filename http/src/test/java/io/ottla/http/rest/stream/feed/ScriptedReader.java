@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
@@ -60,6 +61,19 @@ final class ScriptedReader implements RecordReader {
 
     @Override
     public void expect(String topic, Uuid id) {}
+
+    @Override
+    public void confirm(TopicPartition partition, int epoch) {}
+
+    @Override
+    public int epoch(TopicPartition partition) {
+        return -1;
+    }
+
+    @Override
+    public Optional<Uuid> topicId(String topic) {
+        return Optional.empty();
+    }
 
     @Override
     public void remove(Collection<TopicPartition> partitions) {

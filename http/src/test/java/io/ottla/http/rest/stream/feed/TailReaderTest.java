@@ -72,7 +72,8 @@ class TailReaderTest {
         assertThat(cursor.next()).isEqualTo(1_024);
         assertThat(told).hasValue(1);
         assertThat(rare.take(Long.MAX_VALUE, 0))
-                .isEqualTo(new Feed.Taken(new Batch(List.of(), Map.of(0, 1_024L), Optional.empty()), 1 << 20));
+                .isEqualTo(new Feed.Taken(
+                        new Batch(Map.of(), List.of(), Map.of(0, 1_024L), false, Optional.empty()), 1 << 20));
     }
 
     @Test
@@ -94,7 +95,8 @@ class TailReaderTest {
         write(0, 10, A);
         Feed next = feed(3, A);
         reader.add(
-                feed(10, A), List.of(Run.of(A, 0, 10, Run.grouped(records.log).get(A))));
+                feed(10, A),
+                List.of(Run.of(A, 0, 10, 0, Run.grouped(records.log).get(A))));
 
         run(() -> add(next), () -> {});
 
@@ -127,7 +129,7 @@ class TailReaderTest {
 
         Batch told = batch(behind);
         assertThat(told.records()).hasSize(2);
-        assertThat(told.gap()).contains(new Gap(false, List.of(new Gap.Move(0, 2, 5))));
+        assertThat(told.gap()).contains(new Gap(Gap.Cause.RECORDS_GONE, List.of(new Gap.Move(0, 2, 5))));
         Batch whole = batch(ahead);
         assertThat(whole.records()).hasSize(2);
         assertThat(whole.gap()).isEmpty();

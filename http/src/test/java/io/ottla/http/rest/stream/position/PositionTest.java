@@ -32,11 +32,15 @@ class PositionTest {
                 int partition = random.nextInt(random.nextInt(8) == 0 ? 99_000 : 20);
                 offsets.put(partition, random.nextLong() >>> shift);
                 position.set(partition, offsets.get(partition));
+                position.setEpoch(partition, topic.isPresent() ? random.nextInt(5_000) - 1 : Position.NO_EPOCH);
             }
+            position.setWholeAt(topic.isPresent() ? random.nextLong(1L << 33) : 0);
 
             Position read = PositionReader.parse(writer.text(position));
 
             assertThat(offsetsOf(read)).as("seed %d", seed).isEqualTo(offsets);
+            assertThat(offsets.keySet()).allMatch(partition -> read.epoch(partition) == position.epoch(partition));
+            assertThat(read.wholeAtSeconds()).isEqualTo(position.wholeAtSeconds());
             assertThat(read.topic()).isEqualTo(topic);
         }
     }
@@ -49,16 +53,18 @@ class PositionTest {
                 .collect(Collectors.toMap(
                         partition -> partition, partition -> 7_000_000_000_000L + random.nextLong(34_000_000_000L)));
 
-        assertThat(Position.of(ORDERS, offsets).toString())
-                .hasSizeLessThan(6_000)
-                .matches("[\\w.-]+");
+        Position position = Position.of(ORDERS, offsets);
+        offsets.keySet().forEach(partition -> position.setEpoch(partition, random.nextInt(1_000)));
+        position.setWholeAt(1_800_000_000);
+
+        assertThat(position.toString()).hasSizeLessThan(6_000).matches("[\\w.-]+");
     }
 
     /** Clients store positions, so later versions must read this text. */
     @Test
     void theFormatStays() {
         assertThat(Position.of(ORDERS, Map.of(0, 15L, 1, 20L, 5, 17L)))
-                .hasToString("q1Zb0bKpT9iWmRr4Yc2xAg.mGSCgAoLBieGKg");
+                .hasToString("q1Zb0bKpT9iWmRr4Yc2xAg.mGSCgAoLBieGKgAAA");
         assertThat(Position.of(Optional.empty(), Map.of(0, 15L, 1, 20L))).hasToString("0:15,1:20");
     }
 
