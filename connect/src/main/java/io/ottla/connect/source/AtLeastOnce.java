@@ -10,6 +10,9 @@ import io.ottla.connect.pipeline.RecordWriter;
 import io.ottla.connect.task.PluginTimer;
 import io.ottla.connect.task.TaskMeter.Measure;
 import io.ottla.connect.task.TaskScope;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -42,6 +45,9 @@ final class AtLeastOnce implements Delivery {
     private final SourceProgress<Map<String, ?>, Map<String, ?>> progress = new SourceProgress<>();
     private final Queue<Runnable> refusals = new ConcurrentLinkedQueue<>();
 
+    /** The tickets of the polled records that are not sent yet. */
+    private final Queue<Ticket<Map<String, ?>, Map<String, ?>>> unsent = new ArrayDeque<>();
+
     private final Bystanders bystanders = new Bystanders();
     private final AtomicInteger written = new AtomicInteger();
     private final TaskScope scope;
@@ -52,6 +58,8 @@ final class AtLeastOnce implements Delivery {
     private final Producer<byte[], byte[]> producer;
     private final ScheduledExecutorService committer;
     private final InFlight inFlight;
+    private final CommittedOffsets committed;
+    private long passedAtCommit;
 
     AtLeastOnce(SourceCallbacks task, SourceOffsets offsets, FailedRecords failed, RecordWriter writer) {
         this.scope = task.scope();
@@ -61,6 +69,7 @@ final class AtLeastOnce implements Delivery {
         this.writer = writer;
         producer = writer.producer();
         inFlight = new InFlight(scope);
+        committed = new CommittedOffsets(scope.memory());
         committer = Executors.newSingleThreadScheduledExecutor(work -> {
             Thread thread = new Thread(work, "connect-commit-" + task.scope().spec());
             thread.setDaemon(true);
@@ -85,9 +94,24 @@ final class AtLeastOnce implements Delivery {
     }
 
     @Override
+    public void polled(List<SourceRecord> records) {
+        synchronized (progress) {
+            for (SourceRecord source : records) {
+                // A plugin may change one map for all its records.
+                Map<String, ?> offset = source.sourceOffset();
+                unsent.add(progress.submit(
+                        source.sourcePartition(), offset == null ? offset : new LinkedHashMap<>(offset)));
+            }
+            if (records.isEmpty()) {
+                progress.rest();
+            }
+        }
+    }
+
+    @Override
     public void send(SourceRecord source, @Nullable ProducerRecord<byte[], byte[]> record) {
         handleRefusals();
-        var ticket = submit(source);
+        var ticket = unsent.remove();
         if (record == null) {
             acknowledge(ticket, source, null);
             return;
@@ -125,7 +149,7 @@ final class AtLeastOnce implements Delivery {
 
     @Override
     public void reject(SourceRecord source, RecordFailure failure) {
-        skip(submit(source), source, failure);
+        skip(unsent.remove(), source, failure);
     }
 
     private void refused(Ticket<Map<String, ?>, Map<String, ?>> ticket, SourceRecord source, Exception error) {
@@ -179,6 +203,11 @@ final class AtLeastOnce implements Delivery {
         // Half of the time is left for the commit and the plugin's stop.
         producer.close(scope.worker().commitTimeout().dividedBy(2));
         commit();
+        if (!clean) {
+            synchronized (progress) {
+                committed.failedBefore(progress.unwritten());
+            }
+        }
     }
 
     private synchronized void commit() {
@@ -188,19 +217,23 @@ final class AtLeastOnce implements Delivery {
         long began = PluginTimer.nowMs();
         Map<Map<String, ?>, Map<String, ?>> ready;
         Optional<Ticket<Map<String, ?>, Map<String, ?>>> overdue;
+        boolean hasWritten;
         synchronized (progress) {
+            hasWritten = progress.passed() > passedAtCommit;
+            passedAtCommit = progress.passed();
             ready = progress.take();
             overdue = progress.overdue();
         }
         try {
             offsets.write(ready);
+            committed.committed(ready);
             scope.meter().committed(began, null);
             if (overdue.isPresent()) {
                 // Other source partitions may flow, and would hide this one.
                 scope.pulse()
                         .commitProblem("the broker has not acknowledged a record of source partition "
                                 + overdue.get().partition());
-            } else if (!ready.isEmpty() || (pending() == 0 && scope.mayRest())) {
+            } else if (hasWritten || !ready.isEmpty() || (pending() == 0 && scope.mayRest())) {
                 scope.pulse().commitStep();
             }
             task.commit();
@@ -238,12 +271,6 @@ final class AtLeastOnce implements Delivery {
     private int pending() {
         synchronized (progress) {
             return progress.size();
-        }
-    }
-
-    private Ticket<Map<String, ?>, Map<String, ?>> submit(SourceRecord source) {
-        synchronized (progress) {
-            return progress.submit(source.sourcePartition(), source.sourceOffset());
         }
     }
 

@@ -1,12 +1,16 @@
 package io.ottla.connect.source;
 
 import io.ottla.connect.pipeline.RecordFailure;
+import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a source's records and commits their offsets. Called by the task's thread. */
 interface Delivery {
+    /** Takes the records of a poll, before the first of them is sent or rejected. There may be none. */
+    void polled(List<SourceRecord> records);
+
     /** Takes the next polled record with its serialized form, which is null if a transform dropped it. */
     void send(SourceRecord source, @Nullable ProducerRecord<byte[], byte[]> record);
     /** Takes the next polled record, which failed. */

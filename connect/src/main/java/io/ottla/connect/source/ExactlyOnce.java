@@ -11,11 +11,14 @@ import io.ottla.connect.task.PluginTimer;
 import io.ottla.connect.task.RunControl;
 import io.ottla.connect.task.TaskMeter.Measure;
 import io.ottla.connect.task.TaskScope;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -45,6 +48,11 @@ final class ExactlyOnce implements Delivery {
     private final InFlight inFlight;
     private final boolean taskDecides;
     private final long intervalMs;
+    private final CommittedOffsets committed;
+
+    /** The polled records that are not sent yet. */
+    private final Queue<SourceRecord> unsent = new ArrayDeque<>();
+
     private long committedMs = PluginTimer.nowMs();
 
     private record Sent(SourceRecord source, @Nullable Future<RecordMetadata> result) {}
@@ -62,6 +70,7 @@ final class ExactlyOnce implements Delivery {
         this.writer = writer;
         producer = writer.producer();
         inFlight = new InFlight(scope);
+        committed = new CommittedOffsets(scope.memory());
         this.requests = requests;
         taskDecides = scope.connector().is("transaction.boundary", "connector");
         intervalMs = intervalMs(scope);
@@ -77,9 +86,15 @@ final class ExactlyOnce implements Delivery {
     }
 
     @Override
+    public void polled(List<SourceRecord> records) {
+        unsent.addAll(records);
+    }
+
+    @Override
     public void send(SourceRecord source, @Nullable ProducerRecord<byte[], byte[]> record) {
         begin();
         open.add(new Sent(source, record == null ? null : write(source, record)));
+        unsent.remove();
         obey(requests.after(source));
     }
 
@@ -91,6 +106,7 @@ final class ExactlyOnce implements Delivery {
         }
         begin();
         open.add(new Sent(source, null));
+        unsent.remove();
         letter.ifPresent(record -> write(source, fits(record) ? record : failed.withoutData(source, failure)));
         obey(requests.after(source));
     }
@@ -122,6 +138,12 @@ final class ExactlyOnce implements Delivery {
     public void finish(boolean clean) {
         if (scope.control().isAbandoned()) {
             return;
+        }
+        if (!clean) {
+            Map<Map<String, ?>, Map<String, ?>> unwritten = new HashMap<>();
+            Stream.concat(open.stream().map(Sent::source), unsent.stream())
+                    .forEach(source -> unwritten.putIfAbsent(source.sourcePartition(), source.sourceOffset()));
+            committed.failedBefore(unwritten);
         }
         if (clean && !taskDecides) {
             commit();
@@ -185,6 +207,7 @@ final class ExactlyOnce implements Delivery {
                     latest.put(sent.source().sourcePartition(), sent.source().sourceOffset()));
             try {
                 offsets.commitTransaction(latest, producer);
+                committed.committed(latest);
             } catch (KafkaException e) {
                 scope.meter().committed(committedMs, e);
                 throw new ConnectException(
@@ -205,11 +228,12 @@ final class ExactlyOnce implements Delivery {
                 .add(
                         Measure.DELIVERED,
                         open.stream().filter(sent -> sent.result() != null).count());
-        for (Sent sent : open) {
+        List<Sent> written = List.copyOf(open);
+        open.clear();
+        for (Sent sent : written) {
             Future<RecordMetadata> result = sent.result();
             task.commitRecord(sent.source(), result == null ? null : BrokerCalls.await(result, "write a record"));
         }
-        open.clear();
         task.commit();
     }
 }

@@ -132,6 +132,7 @@ public final class SourceLoop {
     }
 
     private void pass(List<SourceRecord> polled, Delivery delivery) {
+        delivery.polled(polled);
         scope.requireLease();
         scope.timer().run(PluginTimer.SEND, () -> send(polled, delivery));
         if (delivery.isSettled() && scope.mayRest()) {

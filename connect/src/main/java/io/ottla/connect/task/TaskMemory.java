@@ -19,6 +19,7 @@ public final class TaskMemory {
     private final Listener listener;
     private FailedRuns runs;
     private @Nullable Culprit culprit;
+    private @Nullable String forbidden;
     private volatile boolean sent;
     private volatile @Nullable Writing writing;
     private long writingSinceMs;
@@ -64,6 +65,11 @@ public final class TaskMemory {
         }
     }
 
+    /** The run is about to fail, and a restart would lose records for this reason. */
+    public synchronized void forbidRestart(String reason) {
+        forbidden = reason;
+    }
+
     /** The run has written something that an earlier run may have written too. */
     public void wrote() {
         if (!wrote) {
@@ -74,16 +80,15 @@ public final class TaskMemory {
     /** The run of a source has polled a record. Only its own thread calls this. */
     public void polled(SourceRecord record) {
         Writing before = writing;
-        boolean inSnapshot = isInSnapshot(record);
+        boolean inSnapshot = isInSnapshot(record.sourceOffset());
         if (before == null || before.inSnapshot() != inSnapshot) {
             begin(new Writing(before == null ? start(record) : before.start(), inSnapshot));
         }
     }
 
     /** Debezium's connectors mark the offsets of a snapshot in this way. */
-    private static boolean isInSnapshot(SourceRecord record) {
-        Object mark =
-                record.sourceOffset() == null ? null : record.sourceOffset().get("snapshot");
+    public static boolean isInSnapshot(@Nullable Map<String, ?> offset) {
+        Object mark = offset == null ? null : offset.get("snapshot");
         return mark != null && !mark.toString().equalsIgnoreCase("false");
     }
 
@@ -93,7 +98,7 @@ public final class TaskMemory {
         if (offset == null || offset.isEmpty()) {
             return Arrays.deepToString(new Object[] {record.value()}).hashCode();
         }
-        return isInSnapshot(record) ? 0 : Objects.hash(record.sourcePartition(), offset);
+        return isInSnapshot(offset) ? 0 : Objects.hash(record.sourcePartition(), offset);
     }
 
     private synchronized void begin(Writing next) {
@@ -144,9 +149,12 @@ public final class TaskMemory {
                     ? runs.and(cause.get(), writing, PluginTimer.nowMs() - writingSinceMs)
                     : FailedRuns.NONE;
         }
+        // A passing cause is no record's fault.
+        Optional<String> repeated = failures.failed(cause.isPresent() ? culprit : null, wrote);
         Failure failure = new Failure(
                 Optional.ofNullable(culprit).map(Culprit::text),
-                failures.failed(culprit, wrote).or(this::verdict));
+                Optional.ofNullable(forbidden).or(() -> repeated).or(this::verdict));
+        forbidden = null;
         culprit = null;
         wrote = false;
         sent = false;

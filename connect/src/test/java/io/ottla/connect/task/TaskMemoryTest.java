@@ -3,6 +3,7 @@ package io.ottla.connect.task;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.connect.state.Culprit;
 import io.ottla.connect.state.FailedRuns;
 import io.ottla.connect.state.FailedRuns.Writing;
 import java.io.UncheckedIOException;
@@ -41,6 +42,21 @@ class TaskMemoryTest {
                     .verdict();
         }
         assertThat(verdict.isPresent()).isEqualTo(ends);
+    }
+
+    @Test
+    void aSinkRestartsForAsLongAsARowIsLockedAndThenTakesWholeBatches() {
+        TaskMemory memory = new TaskMemory(3);
+        SQLException locked = new SQLException("canceling statement due to lock timeout", "55P03");
+
+        for (int run = 0; run < 10; run++) {
+            memory.wrote();
+            memory.blame(new Culprit("offsets 0 to 9", List.of(new Culprit.Span("t", 0, 9))));
+            assertThat(memory.failed(FailureCause.of(new IllegalStateException(locked)))
+                            .verdict())
+                    .isEmpty();
+        }
+        assertThat(memory.suspect()).isEmpty();
     }
 
     @Test
