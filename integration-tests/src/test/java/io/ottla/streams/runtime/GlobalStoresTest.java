@@ -3,9 +3,15 @@ package io.ottla.streams.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -16,6 +22,7 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.errors.LogAndContinueExceptionHandler;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.processor.TimestampExtractor;
 import org.apache.kafka.streams.processor.api.Processor;
 import org.apache.kafka.streams.processor.api.ProcessorContext;
 import org.apache.kafka.streams.processor.api.Record;
@@ -31,15 +38,18 @@ import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
 @Tag("part:streams")
 class GlobalStoresTest extends OnCluster {
     private final AtomicBoolean fails = new AtomicBoolean(true);
 
-    @Test
-    void underExactlyOnceTheirProcessorCountsNoRecordTwice() throws Exception {
-        settings.put("processing.guarantee", "exactly_once_v2");
+    @ParameterizedTest
+    @ValueSource(strings = {"at_least_once", "exactly_once_v2"})
+    void theirProcessorCountsNoRecordTwice(String guarantee) throws Exception {
+        settings.put("processing.guarantee", guarantee);
         settings.put("enable.transactional.statestores", true);
         write(Collections.nCopies(100, "k").toArray(String[]::new));
         KafkaStreams first = start(counting());
@@ -138,6 +148,76 @@ class GlobalStoresTest extends OnCluster {
         outage.set(false);
 
         awaitValue(start(table.get()), "a", "a");
+    }
+
+    /** It knows only the events of its application. */
+    public static final class ForEvents implements TimestampExtractor {
+        @Override
+        public long extract(ConsumerRecord<Object, Object> record, long partitionTime) {
+            return record.key().equals("dropped") ? -1 : Long.parseLong((String) record.value());
+        }
+    }
+
+    @Test
+    void aTableHasEveryRowWhateverTheExtractorMakesOfIt() {
+        settings.put("default.timestamp.extractor", ForEvents.class);
+        settings.put("deserialization.exception.handler", LogAndContinueExceptionHandler.class);
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.globalTable(id, Materialized.as("store"));
+        write("loaded");
+
+        KafkaStreams streams = start(builder);
+        write("dropped", "thrown");
+
+        for (String key : List.of("loaded", "dropped", "thrown")) {
+            awaitValue(streams, key, key);
+        }
+    }
+
+    @Test
+    void aRowThatOneTableSkipsGivesAnotherStoreNoRecordTwice() {
+        settings.put("deserialization.exception.handler", LogAndContinueExceptionHandler.class);
+        Deserializer<String> refusing = (topic, bytes) -> {
+            throw new IllegalStateException("unreadable");
+        };
+        createTopic(id + "-other");
+        send(id + "-other", 0, "row");
+        write(Collections.nCopies(10, "k").toArray(String[]::new));
+
+        for (int start = 0; start < 2; start++) {
+            StreamsBuilder builder = counting();
+            builder.globalTable(
+                    id + "-other", Consumed.with(Serdes.String(), Serdes.serdeFrom(new StringSerializer(), refusing)));
+            KafkaStreams streams = start(builder);
+            await(() -> streams.state() == KafkaStreams.State.RUNNING);
+            assertThat(value(streams, "k")).isEqualTo(10L);
+            streams.close();
+        }
+    }
+
+    @Test
+    void aTableFollowsPartitionsThatAreAdded() throws Exception {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.globalTable(id, Materialized.as("store"));
+        KafkaStreams streams = start(builder);
+
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", settings.get("bootstrap.servers")))) {
+            admin.createPartitions(Map.of(id, NewPartitions.increaseTo(8)))
+                    .all()
+                    .get();
+        }
+        send(id, 7, "late");
+
+        awaitValue(streams, "late", "late");
+    }
+
+    private void send(String topic, int partition, String key) {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", settings.get("bootstrap.servers")),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.send(new ProducerRecord<>(topic, partition, key, key));
+        }
     }
 
     @Test

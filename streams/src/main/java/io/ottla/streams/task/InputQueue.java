@@ -86,6 +86,10 @@ final class InputQueue {
             return null;
         }
         long time = raw.timestamp();
+        if (task.topology.global()) {
+            // A global store equals its topic, so no extractor may fail on a row or drop it.
+            return new Record<>(key, value, Math.max(0, time), raw.headers());
+        }
         if (time < 0 || extractor.getClass() != FailOnInvalidTimestamp.class) {
             try {
                 time = extractor.extract(

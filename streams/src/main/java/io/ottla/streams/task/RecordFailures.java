@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 /** Asks the error handlers, sends their dead letters, and throws unless they resume. */
 final class RecordFailures {
     private static final Logger LOG = LoggerFactory.getLogger(RecordFailures.class);
+    private static final String PRODUCTION = "production";
 
     private final TaskContext task;
     private final DeserializationExceptionHandler reading;
@@ -86,6 +87,7 @@ final class RecordFailures {
         return error instanceof ProcessorStateException || error.getClass() == InvalidStateStoreException.class;
     }
 
+    /** As in Kafka, a failure that is not resumed here goes to the processing handler of the processor above the sink. */
     void serialization(
             String node,
             ProducerRecord<?, ?> record,
@@ -93,14 +95,14 @@ final class RecordFailures {
             ProductionExceptionHandler.SerializationExceptionOrigin part) {
         ErrorContext where = new ErrorContext(task.current, node, task.taskId());
         if (cause instanceof ClassCastException) {
-            throw fatal(new StreamsException(
+            throw new StreamsException(
                     "The " + part + " serializer does not fit the record (" + where
                             + "); pass the right serde or change the default serde",
-                    cause));
+                    cause);
         }
         var response = ask(where, () -> writing.handleSerializationError(where, record, cause, part));
         settle(
-                "production",
+                PRODUCTION,
                 where,
                 response.deadLetterQueueRecords(),
                 response.result() == ProductionExceptionHandler.Result.RESUME,
@@ -126,13 +128,20 @@ final class RecordFailures {
             List<ProducerRecord<byte[], byte[]>> letters,
             boolean resume,
             Exception cause) {
-        letters.forEach(letter -> task.send(letter, where.processorNodeId()));
+        for (ProducerRecord<byte[], byte[]> letter : letters) {
+            if (task.topology.global()) {
+                LOG.warn("The global thread sends no records, so {} gets no dead letter ({})", letter.topic(), where);
+            } else {
+                task.send(letter, where.processorNodeId());
+            }
+        }
         if (!resume) {
-            throw fatal(new StreamsException(
+            StreamsException failure = new StreamsException(
                     "Failure in " + stage + " (" + where + "); set " + stage
                             + ".exception.handler to skip such records",
                     cause,
-                    task.taskId()));
+                    task.taskId());
+            throw stage.equals(PRODUCTION) ? failure : fatal(failure);
         }
         dropped(where, "the " + stage + " exception handler chose so");
     }

@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.metrics.MetricConfig;
 import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.processor.RecordContext;
 import org.apache.kafka.streams.processor.StateStore;
@@ -34,9 +37,32 @@ public final class LocalHost implements TaskHost {
     /** Set the recording level before the first task is created. */
     public final MetricConfig metricConfig = new MetricConfig();
 
-    private final MetricsRegistry metrics = new MetricsRegistry(new Metrics(metricConfig));
+    private final MetricsRegistry metrics = new MetricsRegistry(new Metrics(metricConfig, new ManualTime()));
     private final Function<TaskId, File> directories;
     private final CacheBudget budget;
+
+    /** The host's clock, for the rates of its metrics. */
+    private final class ManualTime implements Time {
+        @Override
+        public long milliseconds() {
+            return now;
+        }
+
+        @Override
+        public long nanoseconds() {
+            return TimeUnit.MILLISECONDS.toNanos(now);
+        }
+
+        @Override
+        public void sleep(long ms) {
+            throw new UnsupportedOperationException("metrics do not sleep");
+        }
+
+        @Override
+        public void waitObject(Object monitor, Supplier<Boolean> condition, long deadlineMs) {
+            throw new UnsupportedOperationException("metrics do not wait");
+        }
+    }
 
     /** Starts at time 0. The function gives each task its folder. */
     public LocalHost(Function<TaskId, File> directories, CacheBudget budget) {

@@ -40,6 +40,15 @@ class OracleTest {
     }
 
     @Test
+    void failuresReachTheSameHandlers(@TempDir Path directory) throws Exception {
+        int first = Integer.getInteger("ottla.firstSeed", 0);
+        compare(
+                FailuresScenario.class,
+                IntStream.range(first, first + Integer.getInteger("ottla.seeds", USUALLY) / 5),
+                directory);
+    }
+
+    @Test
     void aWrapperSeesTheSameProcessorsAndStores(@TempDir Path directory) throws Exception {
         compare(WrapperScenario.class, IntStream.range(0, 300), directory);
     }

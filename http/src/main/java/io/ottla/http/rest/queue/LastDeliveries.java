@@ -23,7 +23,7 @@ final class LastDeliveries {
     /** The stream whose leases are to end. */
     private @Nullable Worker awaited;
 
-    /** The record that waits for that stream, until half of its lock has forwarded. */
+    /** The record that waits for that stream, until half of its lock has passed. */
     private @Nullable LockedRecords kept;
 
     private long sinceMs;

@@ -100,7 +100,7 @@ final class ShareFetcher {
         }
         List<LeaderSession> due = new ArrayList<>(sessions.values());
         due.removeIf(session -> !session.canFetch(nowMs));
-        // The shuffle keeps a new member from always inFlight the same leader first.
+        // The shuffle keeps a new member from always asking the same leader first.
         Collections.shuffle(due);
         due.sort(Comparator.comparingLong(session -> session.backoff.dueMs()));
         for (int i = 0; i < due.size() && leaseRequests.size() > 0; i++) {

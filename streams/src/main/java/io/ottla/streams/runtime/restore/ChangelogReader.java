@@ -276,7 +276,7 @@ public final class ChangelogReader {
                 core.process();
             }
             if (core.unreadableRecords() > unreadable && !app.plan().reprocesses(reading.store)) {
-                reading.task.skippedWhileLoading(reading.store);
+                reading.task.skippedWhileLoading(reading.changelog);
             }
         } else {
             core.restore(reading.store, records);

@@ -53,7 +53,7 @@ public final class LocalTask implements TaskHost {
     private final LocalState state;
     private final TaskId id;
     private final Subtopology part;
-    private final Map<TopicPartition, String> changelogs;
+    private volatile Map<TopicPartition, String> changelogs;
     private final Set<TopicPartition> written;
     private final @Nullable TaskOutput output;
     private final CacheBudget budget;
@@ -71,8 +71,8 @@ public final class LocalTask implements TaskHost {
     /** Whether the checkpoint was deleted for records that are processed again, and not written since. */
     private boolean reprocessing;
 
-    /** Whether the load of a global table has skipped records. The next start reads them again. */
-    private boolean lacksRows;
+    /** Where the load of a global table has begun to skip records. The next start reads from there again. */
+    private final Map<TopicPartition, Long> skippedFrom = new HashMap<>();
 
     /** Whether the files have records that their changelog lacks. */
     private boolean isAhead;
@@ -137,6 +137,14 @@ public final class LocalTask implements TaskHost {
     /** The store that each changelog partition restores. */
     public Map<TopicPartition, String> changelogs() {
         return changelogs;
+    }
+
+    /** The topic of a global store has got this partition. */
+    public void addSource(TopicPartition source, String store) {
+        Map<TopicPartition, String> more = new HashMap<>(changelogs);
+        more.put(source, store);
+        positions.put(source, 0L);
+        changelogs = Map.copyOf(more);
     }
 
     /** Whether every store has a changelog. */
@@ -296,10 +304,10 @@ public final class LocalTask implements TaskHost {
 
     /**
      * Call it before the processor of a global store gets records. After a crash the files may hold some of them, and a
-     * processor that counts would count those twice. So under exactly once they have no checkpoint until the next is written.
+     * processor that counts would count those twice. So they have no checkpoint until the next is written.
      */
     public void beforeReprocessing(String store) {
-        if (!reprocessing && app.settings().exactlyOnce() && app.plan().reprocesses(store)) {
+        if (!reprocessing && app.plan().reprocesses(store)) {
             reprocessing = true;
             files.checkpoint().delete();
         }
@@ -352,10 +360,11 @@ public final class LocalTask implements TaskHost {
             core().transactions().end();
         }
         flushStores();
-        if (lacksRows || (phase == Phase.RUNNING && !keepsCheckpoint)) {
+        if (phase == Phase.RUNNING && !keepsCheckpoint) {
             return;
         }
         Map<TopicPartition, Long> durable = new HashMap<>(positions);
+        durable.putAll(skippedFrom);
         durable.keySet().removeIf(changelog -> !storeOf(changelog).persistent());
         if (core().stores().values().stream().anyMatch(StateStore::persistent)) {
             files.checkpoint().write(durable, part.stores().keySet());
@@ -380,7 +389,7 @@ public final class LocalTask implements TaskHost {
 
     private Map<TopicPartition, Long> lastOffsets() {
         Map<TopicPartition, Long> last = new HashMap<>();
-        positions.forEach((changelog, next) -> last.put(changelog, next - 1));
+        positions.forEach((changelog, next) -> last.put(changelog, skippedFrom.getOrDefault(changelog, next) - 1));
         last.values().removeIf(offset -> offset < 0);
         return last;
     }
@@ -400,11 +409,13 @@ public final class LocalTask implements TaskHost {
     }
 
     /** The deserializer has failed for a record of a global table that is being loaded, perhaps only for a while. */
-    void skippedWhileLoading(String store) {
-        if (!lacksRows) {
-            LOG.warn("The global store {} lacks rows that could not be read. The next start tries them again", store);
+    void skippedWhileLoading(TopicPartition source) {
+        if (skippedFrom.putIfAbsent(source, position(source)) == null) {
+            LOG.warn(
+                    "The global store {} lacks rows of {} that could not be read. The next start tries them again",
+                    changelogs.get(source),
+                    source);
         }
-        lacksRows = true;
     }
 
     /** Closes processors and stores without a commit or a checkpoint. */
@@ -424,9 +435,7 @@ public final class LocalTask implements TaskHost {
         // A changelog record is sent in the name of its store.
         loggedSinceCommit =
                 loggedSinceCommit || record.topic().equals(part.changelogs().get(node));
-        if (output == null) {
-            LOG.warn("The global thread sends no records, so {} gets no dead letter from {}", record.topic(), node);
-        } else if (sending) {
+        if (output != null && sending) {
             output.send(record, this, node, source);
         }
     }

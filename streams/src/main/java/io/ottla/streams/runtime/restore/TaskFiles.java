@@ -42,7 +42,7 @@ final class TaskFiles {
     /** Call before the stores open. */
     void deleteUntrusted() {
         refuseUnreadableState();
-        if (checkpoint.read().isEmpty() && (settings.exactlyOnce() || checkpoint.exists())) {
+        if (checkpoint.read().isEmpty() && (settings.exactlyOnce() || part.global() || checkpoint.exists())) {
             wipe();
         } else if (directory.libraryRanSince(folder)) {
             // While Kafka's library ran, the changelogs may have been reset or have lost deletions to compaction.

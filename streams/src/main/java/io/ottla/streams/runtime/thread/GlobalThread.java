@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Loads the global stores completely, then keeps them up to date. They stay open until {@link #release}, also after a failure. */
 final class GlobalThread extends Worker {
+    /** How soon a partition is found that was added to a topic. */
+    private static final int NEW_PARTITIONS_MS = 5_000;
+
     private final Instance app;
     private final LocalState state;
     private final Supervisor supervisor;
@@ -50,8 +53,9 @@ final class GlobalThread extends Worker {
         this.app = app;
         this.state = state;
         this.supervisor = supervisor;
-        consumer = app.clients()
-                .getGlobalConsumer(ClientDefaults.consumer(app.config().getGlobalConsumerConfigs(app.clientId())));
+        Map<String, Object> settings = ClientDefaults.consumer(app.config().getGlobalConsumerConfigs(app.clientId()));
+        settings.putIfAbsent("metadata.max.age.ms", NEW_PARTITIONS_MS);
+        consumer = app.clients().getGlobalConsumer(settings);
     }
 
     Consumer<byte[], byte[]> consumer() {
@@ -181,6 +185,25 @@ final class GlobalThread extends Worker {
         }
     }
 
+    /** The consumer answers from the metadata that it has. */
+    private void followNewPartitions(LocalTask global) {
+        Map<TopicPartition, String> added = new HashMap<>();
+        try {
+            global.part()
+                    .changelogs()
+                    .forEach((store, topic) -> consumer.partitionsFor(topic, Duration.ZERO)
+                            .forEach(partition -> added.put(new TopicPartition(topic, partition.partition()), store)));
+        } catch (TimeoutException unknownNow) {
+            return;
+        }
+        added.keySet().removeAll(global.changelogs().keySet());
+        if (!added.isEmpty()) {
+            added.forEach(global::addSource);
+            consumer.assign(global.changelogs().keySet());
+            consumer.seekToBeginning(added.keySet());
+        }
+    }
+
     private void follow(LocalTask global) {
         consumer.assign(global.changelogs().keySet());
         for (TopicPartition source : global.changelogs().keySet()) {
@@ -193,7 +216,11 @@ final class GlobalThread extends Worker {
         state.publishGlobalStores(global.core().stores());
         loaded.complete(!stopping);
         Interval checkpoints = new Interval(app.time(), Settings.CHECKPOINT_MS);
+        Interval lookups = new Interval(app.time(), NEW_PARTITIONS_MS);
         while (!stopping) {
+            if (lookups.due()) {
+                followNewPartitions(global);
+            }
             for (ConsumerRecord<byte[], byte[]> record :
                     consumer.poll(Duration.ofMillis(app.settings().pollMs()))) {
                 TopicPartition source = new TopicPartition(record.topic(), record.partition());
