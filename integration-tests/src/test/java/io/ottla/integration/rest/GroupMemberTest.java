@@ -248,7 +248,10 @@ class GroupMemberTest {
                 assertThat(socket.next().at("/value/data").asText()).isEqualTo("a");
                 produce(two, "socket", "b");
                 assertThat(socket.next().at("/value/data").asText()).isEqualTo("b");
-                assertThat(two.client().post(member + "/offsets", "").status()).isEqualTo(204);
+                assertThat(two.client()
+                                .post(member + "/offsets?last_event_id=socket:0:2", "")
+                                .status())
+                        .isEqualTo(204);
             }
             one.die();
 

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -284,10 +287,12 @@ class MemberDeliveryTest {
                     .all()
                     .get();
         }
-        owner.client()
-                .post(
-                        cluster + "/topics/" + name + "/records",
-                        json("{'partition_id':1,'value':{'type':'STRING','data':'x'}}"));
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", broker.bootstrapServers()),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.send(new ProducerRecord<>(name, 1, null, "added")).get();
+        }
 
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> other.client()
