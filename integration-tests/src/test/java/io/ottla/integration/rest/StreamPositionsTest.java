@@ -8,12 +8,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.limits.Capability;
 import io.ottla.testkit.OttlaCluster;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -215,20 +219,51 @@ class StreamPositionsTest {
 
     @Test
     void aReaderOfACompactedTopicIsToldWhenItMayHaveMissedADeletion() throws Exception {
-        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)
-                        .configs(Map.of("cleanup.policy", "compact", "delete.retention.ms", "1000"))))
-                .all()
-                .get();
+        createCompacted();
         broker.send(topic, "key", "value");
         String position = endPosition();
         broker.send(topic, "key", null);
 
-        await().untilAsserted(() -> assertThat(rest.get(records + "?notices=true&live=false&last_event_id=" + position)
-                        .lines()
-                        .get(0)
-                        .at("/gap/cause")
-                        .asText())
-                .isEqualTo("DELETIONS_EXPIRED"));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(rest.get(records + "?notices=true&live=false&last_event_id=" + position)
+                                .lines()
+                                .get(0)
+                                .at("/gap/cause")
+                                .asText())
+                        .isEqualTo("DELETIONS_EXPIRED"));
+    }
+
+    @Test
+    void aSlowReaderIsToldOfThatOnItsOpenStreamAndAPollerThatKeepsUpIsNot() throws Exception {
+        createCompacted();
+        String value = "x".repeat(200_000);
+        IntStream.range(0, 200).forEach(key -> broker.send(topic, "k" + key, value));
+        try (Open slow = open(Kind.LINES, "&from=beginning&live=false")) {
+            AtomicReference<String> polled = new AtomicReference<>(endPosition());
+            await().pollInSameThread()
+                    .during(Duration.ofSeconds(7))
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> {
+                        broker.send(topic, "polled", "v");
+                        List<JsonNode> page = rest.get(
+                                        records + "?notices=true&live=false&limit=1&last_event_id=" + polled)
+                                .lines();
+                        assertThat(page).noneMatch(element -> element.has("gap"));
+                        polled.set(positionOf(page.get(1)));
+                        return true;
+                    });
+
+            assertThat(Stream.generate(slow::next).takeWhile(Objects::nonNull).filter(element -> element.has("gap")))
+                    .extracting(element -> element.at("/gap/cause").asText())
+                    .containsExactly("DELETIONS_EXPIRED");
+        }
+    }
+
+    private void createCompacted() throws Exception {
+        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)
+                        .configs(Map.of("cleanup.policy", "compact", "delete.retention.ms", "4000"))))
+                .all()
+                .get();
     }
 
     @Test

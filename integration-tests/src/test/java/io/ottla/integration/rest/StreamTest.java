@@ -140,6 +140,12 @@ class StreamTest {
         rest.post(members, json("{'member_name':'a','topics':['paid']}"));
         try (StreamClient member = StreamClient.open(broker.httpUrl() + members + "/a/records", "Accept", EVENTS)) {
             assertThat(member.values(2)).containsExactly("plain", "committed");
+            rest.post(members + "/a/offsets?last_event_id=" + member.lastId(), "");
+            assertThat(rest.get(cluster + "/consumer-groups/payers/lags")
+                            .json()
+                            .at("/data/0/lag")
+                            .asInt(-1))
+                    .isZero();
         }
     }
 

@@ -439,7 +439,12 @@ public final class MemberConsumer implements GroupClient {
 
     private Map<TopicPartition, OffsetAndMetadata> confirmed() {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        given.committable().forEach((partition, offset) -> offsets.put(partition, new OffsetAndMetadata(offset)));
+        Map<TopicPartition, Long> committable = given.committable();
+        // Markers and aborted records behind the last record would otherwise stay as a lag.
+        Map<TopicPartition, Long> passed = new HashMap<>(committable.isEmpty() ? Map.of() : fetcher.positionsRead());
+        passed.keySet().removeAll(given.unconfirmed().keySet());
+        committable.forEach((partition, offset) -> offsets.put(
+                partition, new OffsetAndMetadata(Math.max(offset, passed.getOrDefault(partition, offset)))));
         return offsets;
     }
 

@@ -138,7 +138,8 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         return positionsRead();
     }
 
-    private Map<TopicPartition, Long> positionsRead() {
+    /** The same for the partitions that are being read. */
+    Map<TopicPartition, Long> positionsRead() {
         Map<TopicPartition, Long> positions = new HashMap<>();
         buffer.forEach(record -> positions.putIfAbsent(partition(record), record.offset()));
         if (reader != null) {

@@ -112,6 +112,7 @@ public record RecordStreams(BoundsLookups lookups, ReaderPool pool) {
                 wanted.notices(),
                 wanted.format(),
                 plan.position(bounds, topic),
+                bounds,
                 wanted.limit(),
                 wanted.isLive());
         List<ByteString> opening = frames.opening(plan.gap());
@@ -149,6 +150,11 @@ public record RecordStreams(BoundsLookups lookups, ReaderPool pool) {
         }
         Selection selection =
                 new Selection(bounds.name(), bounds.id(), wanted.isolation(), wanted.key(), wanted.extent());
-        return pool.read(Caller.principal(call.caller()), selection, cursors, isAtEnd);
+        // What only may be missing is no reason to break a stream off that cannot tell of it.
+        Optional<ReaderPool.Tombstones> tombstones = bounds.tombstoneMs().stream()
+                .filter(any -> wanted.kind().tellsGaps(wanted.notices()))
+                .mapToObj(keptMs -> new ReaderPool.Tombstones(keptMs, (plan.wholeAtSeconds() + 1) * 1_000))
+                .findFirst();
+        return pool.read(Caller.principal(call.caller()), selection, cursors, isAtEnd, tombstones);
     }
 }

@@ -33,6 +33,11 @@ enum StreamKind {
         return preferred.equals(EVENTS_TYPE.mediaType()) ? EVENTS : LINES;
     }
 
+    /** Whether a gap is an element of the stream. */
+    boolean tellsGaps(boolean hasNotices) {
+        return hasNotices || this == EVENTS;
+    }
+
     /** An element that is no record. Only an event has a name and an id. */
     ByteString notice(String name, Optional<String> id, JsonNode content) {
         return ByteString.fromString(

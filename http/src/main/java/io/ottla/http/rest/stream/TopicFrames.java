@@ -15,6 +15,7 @@ import io.ottla.http.rest.stream.feed.Batch;
 import io.ottla.http.rest.stream.position.Gap;
 import io.ottla.http.rest.stream.position.Position;
 import io.ottla.http.rest.stream.position.PositionWriter;
+import io.ottla.http.rest.stream.position.TopicBounds;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ final class TopicFrames {
     private final ChosenFormats format;
     private final Position position;
     private final PositionWriter positions = new PositionWriter();
+    private final TopicBounds bounds;
     private final boolean isLive;
     private final long openedSeconds = nowSeconds();
     private long left;
@@ -52,10 +54,19 @@ final class TopicFrames {
     /**
      * @param notices whether the client has asked for elements other than records
      * @param position where the stream begins; it is changed
+     * @param bounds as they were when the stream opened
      * @param isLive whether the stream has no end of its own
      */
-    TopicFrames(StreamKind kind, boolean notices, ChosenFormats format, Position position, long limit, boolean isLive) {
+    TopicFrames(
+            StreamKind kind,
+            boolean notices,
+            ChosenFormats format,
+            Position position,
+            TopicBounds bounds,
+            long limit,
+            boolean isLive) {
         this.isLive = isLive;
+        this.bounds = bounds;
         this.kind = kind;
         this.notices = notices;
         this.format = format;
@@ -65,7 +76,7 @@ final class TopicFrames {
 
     /** @throws HttpError with 410 for a gap of which the stream cannot tell */
     List<ByteString> opening(Optional<Gap> gap) {
-        if (gap.isPresent() && !tellsGaps()) {
+        if (gap.isPresent() && !kind.tellsGaps(notices)) {
             throw untold(gap.get());
         }
         return gap.isPresent() ? List.of(notice(gap.get())) : progress();
@@ -87,7 +98,10 @@ final class TopicFrames {
         if (left > 0 && batch.gap().isPresent()) {
             Gap gap = batch.gap().get();
             gap.moves().forEach(move -> position.set(move.partition(), move.nextOffset()));
-            if (tellsGaps()) {
+            if (gap.cause() == Gap.Cause.DELETIONS_EXPIRED) {
+                position.setWholeAt(nowSeconds());
+            }
+            if (kind.tellsGaps(notices)) {
                 frames.add(notice(gap));
             } else {
                 failure = Optional.of(untold(gap));
@@ -112,10 +126,6 @@ final class TopicFrames {
         }
         List<ByteString> frames = new ArrayList<>();
         boolean complete = left == 0 || !isLive;
-        if (left > 0 && !isLive && position.wholeAtSeconds() > 0) {
-            position.setWholeAt(openedSeconds);
-            frames.addAll(notices ? List.of() : progress());
-        }
         if (complete && notices) {
             frames.add(notice("end", Json.object().put("end", true)));
         }
@@ -174,9 +184,18 @@ final class TopicFrames {
         batch.passed()
                 .forEach((partition, next) -> position.set(
                         partition, Math.max(next, position.offset(partition).orElse(0))));
-        if (batch.isAtEnd() && position.wholeAtSeconds() > 0) {
+        long wholeAt = position.wholeAtSeconds();
+        if (wholeAt > 0 && batch.isAtEnd()) {
             position.setWholeAt(nowSeconds());
+        } else if (wholeAt > 0 && wholeAt < openedSeconds && hasPassedItsFirstEnds()) {
+            position.setWholeAt(openedSeconds);
         }
+    }
+
+    private boolean hasPassedItsFirstEnds() {
+        return bounds.partitions().entrySet().stream()
+                .allMatch(one -> position.offset(one.getKey()).orElse(0)
+                        >= one.getValue().readable());
     }
 
     static long nowSeconds() {
@@ -188,10 +207,6 @@ final class TopicFrames {
             return List.of(notice("position", Json.object()));
         }
         return kind == StreamKind.EVENTS ? List.of(StreamKind.idAlone(positions.text(position))) : List.of();
-    }
-
-    private boolean tellsGaps() {
-        return notices || kind == StreamKind.EVENTS;
     }
 
     private ByteString notice(Gap gap) {

@@ -67,6 +67,12 @@ final class Feed {
     /** Whether the listener is yet to hear of something. */
     private boolean hasNews;
 
+    private Gap.Cause cause = Gap.Cause.RECORDS_GONE;
+    private long tombstoneMs = Long.MAX_VALUE;
+
+    /** Since when the feed may lack a tombstone; {@code Long.MAX_VALUE} while it is at the end, or has been told. */
+    private long behindSinceMs = Long.MAX_VALUE;
+
     private boolean isAtEnd;
     private boolean lacksMemory;
     private boolean parked;
@@ -153,6 +159,24 @@ final class Feed {
     /** Whether the buffer gets what is written as soon as it is fetched. */
     synchronized void setAtEnd(boolean atEnd) {
         isAtEnd = atEnd;
+        behindSinceMs = atEnd ? Long.MAX_VALUE : System.currentTimeMillis();
+    }
+
+    /** The topic keeps tombstones for so long, and the client lacked none at that time. */
+    synchronized void watchTombstones(long keptMs, long wholeAtMs) {
+        tombstoneMs = keptMs;
+        behindSinceMs = wholeAtMs;
+    }
+
+    /** Call it before a run is offered that was fetched late. The client is told once if compaction may have removed a tombstone of it. */
+    synchronized void fetchedLate(Cursor cursor, long nowMs) {
+        if (nowMs - behindSinceMs > tombstoneMs && moves.isEmpty()) {
+            int partition = cursor.partition().partition();
+            moves.put(partition, new Gap.Move(partition, cursor.next(), cursor.next()));
+            cause = Gap.Cause.DELETIONS_EXPIRED;
+            behindSinceMs = Long.MAX_VALUE;
+            hasNews = true;
+        }
     }
 
     private boolean addAll(Cursor cursor, List<SharedRecord> records) {
@@ -211,6 +235,7 @@ final class Feed {
                         partition,
                         new Gap.Move(partition, cursor.next(), next),
                         (first, later) -> new Gap.Move(partition, first.offset(), next));
+                cause = Gap.Cause.RECORDS_GONE;
                 cursor.moveTo(next);
                 hasNews = true;
             }
@@ -343,9 +368,7 @@ final class Feed {
                 records,
                 Map.copyOf(passed),
                 isAtEnd,
-                moves.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(new Gap(Gap.Cause.RECORDS_GONE, List.copyOf(moves.values()))));
+                moves.isEmpty() ? Optional.empty() : Optional.of(new Gap(cause, List.copyOf(moves.values()))));
         passed.clear();
         moves.clear();
         return new Taken(last, charged);

@@ -12,6 +12,7 @@ import io.ottla.limits.WorkMeters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -64,13 +65,23 @@ public final class ReaderPool implements AutoCloseable {
         this.settings = settings;
     }
 
+    /** A compacted topic keeps its tombstones for {@code keptMs}, and its reader lacked none at {@code wholeAtMs}. */
+    public record Tombstones(long keptMs, long wholeAtMs) {}
+
     /**
      * The records of one stream. The source runs once.
      *
      * @param isAtEnd whether the cursors stand at the ends of their partitions
+     * @param tombstones present if the stream is to be told that it may have missed one
      */
-    public Source<Batch, NotUsed> read(String principal, Selection selection, List<Cursor> cursors, boolean isAtEnd) {
+    public Source<Batch, NotUsed> read(
+            String principal,
+            Selection selection,
+            List<Cursor> cursors,
+            boolean isAtEnd,
+            Optional<Tombstones> tombstones) {
         Feed feed = new Feed(this, principal, cursors, selection);
+        tombstones.ifPresent(watched -> feed.watchTombstones(watched.keptMs(), watched.wholeAtMs()));
         Runnable begin = isAtEnd && selection.isLive() ? () -> wait(feed, List.of()) : () -> feed(feed);
         return Source.fromGraph(new FeedSource(feed, begin));
     }

@@ -26,7 +26,7 @@ public record Gap(Cause cause, List<Move> moves) {
         return switch (cause) {
             case TOPIC_RECREATED -> "The topic was deleted and created again";
             case DELETIONS_EXPIRED ->
-                "The reader was away for longer than delete.retention.ms, and may miss that keys were deleted";
+                "The reader was behind for longer than delete.retention.ms, and may miss that keys were deleted";
             case RECORDS_GONE ->
                 firstMove() + (moves.size() == 1 ? "" : ", and " + moves.size() + " partitions have such a gap");
         };

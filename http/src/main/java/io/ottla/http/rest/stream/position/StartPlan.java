@@ -75,7 +75,8 @@ public record StartPlan(
             int epoch = position.epoch(partition);
             offsets.put(partition, start);
             if (start != wanted || recreated) {
-                moves.add(new Gap.Move(partition, wanted, start));
+                // The message names the first.
+                moves.add(wanted > range.end() ? 0 : moves.size(), new Gap.Move(partition, wanted, start));
             } else if (epoch != Position.NO_EPOCH && epoch < range.epoch() && start > range.first()) {
                 epochs.put(partition, epoch);
             }
