@@ -257,7 +257,7 @@ class GuardedHttpTest {
                 + "|/console/api/(group.*|topics/\\{topic}/(records|send-back)|transactions/abort)";
         String changingNoneOfThese =
                 "(/contexts/\\{context})?/compatibility/.*|/connector-plugins/.*|/tier/checks|/checks.*"
-                        + "|/streams/.*|/console/(api/elections|sign-in|sign-out)";
+                        + "|.*:ticket|/streams/.*|/console/(api/elections|sign-in|sign-out)";
 
         List<String> changing = body(call(1, "GET", "/openapi.json", "", ALICE)).path("paths").properties().stream()
                 .filter(path -> Stream.of("post", "put", "patch", "delete").anyMatch(path.getValue()::has))

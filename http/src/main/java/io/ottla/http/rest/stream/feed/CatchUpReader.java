@@ -187,7 +187,7 @@ final class CatchUpReader implements Runnable {
     }
 
     private boolean offer(Feed feed, Cursor cursor, Run run) throws InterruptedException {
-        feed.fetchedLate(cursor, System.currentTimeMillis());
+        feed.fetchedLate(cursor);
         while (!feed.offer(cursor, run)) {
             feed.wake();
             if (!feed.awaitRoom(pool.isCrowded() ? PATIENCE_WHEN_CROWDED_MILLIS : PATIENCE_MILLIS)) {

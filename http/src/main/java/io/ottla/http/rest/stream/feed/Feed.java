@@ -2,7 +2,6 @@ package io.ottla.http.rest.stream.feed;
 
 import io.ottla.http.rest.format.RecordSize;
 import io.ottla.http.rest.format.SharedRecord;
-import io.ottla.http.rest.stream.position.Gap;
 import io.ottla.limits.ByteMeters;
 import io.ottla.limits.OversizedRecord;
 import io.ottla.limits.ReadMemory;
@@ -16,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -44,13 +42,7 @@ final class Feed {
     private final Map<TopicPartition, Cursor> cursors = new HashMap<>();
     private final ReaderPool pool;
     private final Deque<SharedRecord> buffer = new ArrayDeque<>();
-
-    /** Both follow the buffer's records. No record is added while a gap waits to be taken. */
-    private final Map<Integer, Long> passed = new HashMap<>();
-
-    private final Map<Integer, Integer> epochs = new HashMap<>();
-    private final Map<Integer, Gap.Move> moves = new TreeMap<>();
-
+    private final Progress progress = new Progress();
     private final ReadMemory.Account memory;
     private long bytes;
     /** The bytes of other keys since the last take. */
@@ -67,13 +59,6 @@ final class Feed {
     /** Whether the listener is yet to hear of something. */
     private boolean hasNews;
 
-    private Gap.Cause cause = Gap.Cause.RECORDS_GONE;
-    private long tombstoneMs = Long.MAX_VALUE;
-
-    /** Since when the feed may lack a tombstone; {@code Long.MAX_VALUE} while it is at the end, or has been told. */
-    private long behindSinceMs = Long.MAX_VALUE;
-
-    private boolean isAtEnd;
     private boolean lacksMemory;
     private boolean parked;
     private boolean finished;
@@ -128,55 +113,41 @@ final class Feed {
             return true;
         }
         holdLarge();
-        if (!moves.isEmpty()) {
+        if (progress.hasGap()) {
             return false;
         }
-        noteEpoch(cursor, run.epoch());
+        progress.raiseEpoch(cursor, run.epoch());
         long before = bytes;
         boolean fits = addAll(cursor, run.records());
         pool.buffered(bytes - before);
         if (fits) {
             cursor.advanceTo(to);
         }
-        notePassed(cursor.partition().partition(), cursor.next());
+        progress.reached(cursor, buffer.peekLast());
         return fits;
     }
 
     /** The leader has the records before the cursor. False while a gap waits, which the client must get with its earlier epoch. */
     synchronized boolean confirm(Cursor cursor) {
-        if (moves.isEmpty()) {
-            noteEpoch(cursor, cursor.leaderEpoch());
+        if (!progress.hasGap()) {
+            progress.raiseEpoch(cursor, cursor.leaderEpoch());
         }
-        return moves.isEmpty();
-    }
-
-    private void noteEpoch(Cursor cursor, int epoch) {
-        if (cursor.raiseEpoch(epoch)) {
-            epochs.put(cursor.partition().partition(), epoch);
-        }
+        return !progress.hasGap();
     }
 
     /** Whether the buffer gets what is written as soon as it is fetched. */
     synchronized void setAtEnd(boolean atEnd) {
-        isAtEnd = atEnd;
-        behindSinceMs = atEnd ? Long.MAX_VALUE : System.currentTimeMillis();
+        progress.setAtEnd(atEnd, System.currentTimeMillis());
     }
 
-    /** The topic keeps tombstones for so long, and the client lacked none at that time. */
-    synchronized void watchTombstones(long keptMs, long wholeAtMs) {
-        tombstoneMs = keptMs;
-        behindSinceMs = wholeAtMs;
+    synchronized void watch(ReaderPool.Tombstones tombstones) {
+        progress.watch(tombstones);
     }
 
-    /** Call it before a run is offered that was fetched late. The client is told once if compaction may have removed a tombstone of it. */
-    synchronized void fetchedLate(Cursor cursor, long nowMs) {
-        if (nowMs - behindSinceMs > tombstoneMs && moves.isEmpty()) {
-            int partition = cursor.partition().partition();
-            moves.put(partition, new Gap.Move(partition, cursor.next(), cursor.next()));
-            cause = Gap.Cause.DELETIONS_EXPIRED;
-            behindSinceMs = Long.MAX_VALUE;
-            hasNews = true;
-        }
+    /** Call it before a run is offered that was fetched late. */
+    synchronized void fetchedLate(Cursor cursor) {
+        progress.fetchedLate(cursor, System.currentTimeMillis());
+        hasNews |= progress.hasGap();
     }
 
     private boolean addAll(Cursor cursor, List<SharedRecord> records) {
@@ -213,32 +184,11 @@ final class Feed {
         return true;
     }
 
-    /** A position that stayed behind markers or other keys would later seem to have missed records. */
-    private void notePassed(int partition, long next) {
-        SharedRecord last = buffer.peekLast();
-        if (last != null
-                && last.record().partition() == partition
-                && last.record().offset() + 1 == next) {
-            passed.remove(partition);
-        } else {
-            passed.put(partition, next);
-        }
-    }
-
     /** The log has nothing where the cursor stands. The client is told, and the cursor goes on at this offset. */
     void move(Cursor cursor, long offset) {
         synchronized (this) {
-            int partition = cursor.partition().partition();
-            long next = Math.min(offset, cursor.end());
-            if (next != cursor.next()) {
-                moves.merge(
-                        partition,
-                        new Gap.Move(partition, cursor.next(), next),
-                        (first, later) -> new Gap.Move(partition, first.offset(), next));
-                cause = Gap.Cause.RECORDS_GONE;
-                cursor.moveTo(next);
-                hasNews = true;
-            }
+            progress.move(cursor, offset);
+            hasNews |= progress.hasGap();
         }
         wake();
     }
@@ -256,7 +206,7 @@ final class Feed {
     }
 
     private boolean isFull() {
-        return bytes >= pool.bytesEach() || skipped >= MAX_SKIPPED_BYTES || !moves.isEmpty();
+        return bytes >= pool.bytesEach() || skipped >= MAX_SKIPPED_BYTES || progress.hasGap();
     }
 
     /** No reader has the feed from now on, until there is room. False if there is room now. */
@@ -330,7 +280,7 @@ final class Feed {
             largeBytesTaken = 0;
             holdLarge();
             taken = remove(maxBytes, extraBytes);
-            boolean room = bytes <= pool.bytesEach() / 2 && moves.isEmpty();
+            boolean room = bytes <= pool.bytesEach() / 2 && !progress.hasGap();
             hungry = parked && room && !closed;
             if (hungry) {
                 parked = false;
@@ -358,20 +308,7 @@ final class Feed {
             records.add(shared);
         }
         count(-takenBytes);
-        Map<Integer, Integer> raised = Map.copyOf(epochs);
-        epochs.clear();
-        if (!buffer.isEmpty()) {
-            return new Taken(new Batch(raised, records, Map.of(), false, Optional.empty()), charged);
-        }
-        Batch last = new Batch(
-                raised,
-                records,
-                Map.copyOf(passed),
-                isAtEnd,
-                moves.isEmpty() ? Optional.empty() : Optional.of(new Gap(cause, List.copyOf(moves.values()))));
-        passed.clear();
-        moves.clear();
-        return new Taken(last, charged);
+        return new Taken(progress.take(records, buffer.isEmpty()), charged);
     }
 
     /** Charges what was read to the principal's quota. Returns how long the records must wait, in ms. */
@@ -385,7 +322,7 @@ final class Feed {
 
     /** Whether everything was taken and nothing follows. */
     synchronized boolean isExhausted() {
-        return finished && buffer.isEmpty() && passed.isEmpty() && moves.isEmpty();
+        return finished && buffer.isEmpty() && progress.isEmpty();
     }
 
     /** The client is gone. */

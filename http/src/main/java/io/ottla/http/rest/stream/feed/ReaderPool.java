@@ -81,7 +81,7 @@ public final class ReaderPool implements AutoCloseable {
             boolean isAtEnd,
             Optional<Tombstones> tombstones) {
         Feed feed = new Feed(this, principal, cursors, selection);
-        tombstones.ifPresent(watched -> feed.watchTombstones(watched.keptMs(), watched.wholeAtMs()));
+        tombstones.ifPresent(feed::watch);
         Runnable begin = isAtEnd && selection.isLive() ? () -> wait(feed, List.of()) : () -> feed(feed);
         return Source.fromGraph(new FeedSource(feed, begin));
     }
