@@ -38,7 +38,7 @@ class HttpTourIT {
                 .hasSize(2);
         assertThat(output)
                 .contains("\"value\":{\"type\":\"JSON\",\"data\":{\"tea\":1}}")
-                .contains("id: 0:2")
+                .containsPattern("id: \\S+\ndata: .*\"offset\":1,")
                 .contains("\"kind\":\"KafkaGroupMember\"")
                 .contains("\"kind\":\"KafkaRecordList\"");
     }
