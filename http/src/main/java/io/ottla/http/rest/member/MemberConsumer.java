@@ -1,9 +1,10 @@
 package io.ottla.http.rest.member;
 
 import io.ottla.http.rest.format.RecordSize;
+import io.ottla.http.rest.member.state.ClientProgress;
 import io.ottla.http.rest.member.state.GivenOut;
+import io.ottla.http.rest.member.state.LastEvent;
 import io.ottla.http.rest.member.state.MemberDescriptor;
-import io.ottla.http.rest.member.state.StreamWindow;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.limits.ReadMemory;
 import io.ottla.limits.RecordLimit;
@@ -14,13 +15,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -33,17 +32,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member of a consumer group. It commits only records that its client has received. Before each read or commit it
- * checks the {@link Receipt} of the previous response, and rewinds if that response was lost. Used by one thread.
+ * A member of a consumer group. It commits only records that its client has received, as {@link ClientProgress} decides, and
+ * reads the others again. Used by one thread.
  */
 public final class MemberConsumer implements GroupClient {
     private static final Logger log = LoggerFactory.getLogger(MemberConsumer.class);
     private static final long MAX_RESPONSE_BYTES = RecordLimit.inBatchOf(0) / 4;
     /** How often a waiting read checks for its client, for memory and for new partitions. */
     private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
-
-    /** What a client sends that has received no list yet. */
-    public static final String NO_TOKEN = "none";
 
     private static final int RESETS_UNTIL_WARNING = 3;
     private static final Duration LAST_COMMIT_TIMEOUT = Duration.ofSeconds(5);
@@ -52,42 +48,21 @@ public final class MemberConsumer implements GroupClient {
     private final StartOffsets starts;
     private final ReadMemory memory;
     private final boolean ignoreResets;
-    private final GivenOut given = new GivenOut();
-    private StreamWindow window = new StreamWindow();
+    private final ClientProgress progress;
+    private final GivenOut given;
+
+    /** Of the latest response. */
     private @Nullable Receipt last;
-    /** How many records the latest stream may still give out; negative if the latest response is no stream. */
-    private long streamLeft = -1;
-
-    /** What the client of the latest stream had received before it began. */
-    private LastEvent receivedBefore = new LastEvent(new HashMap<>(), Map.of());
-
-    /** The records of the latest stream that its client has neither confirmed nor committed by name. */
-    private final GivenOut streamed = new GivenOut();
-
-    /** Of the topics that records were taken from. Other threads read it. */
-    private final Map<String, String> topicIds = new ConcurrentHashMap<>();
-
-    /** When the records of the latest list were taken. */
-    private long listedNanos = System.nanoTime();
-
-    /** The token of the latest list. */
-    private String token = NO_TOKEN;
-
-    /** Whether the client says what it has received. The connection is then no evidence. */
-    private boolean confirms;
 
     private int resets;
-    /** Partitions whose given-out records can no longer be committed, and have not come again. */
-    private final Set<TopicPartition> dropped = new HashSet<>();
-    /** Whether the client's last records came from a former owner. */
-    private boolean takenOver;
 
     MemberConsumer(RestSettings settings, MemberDescriptor descriptor) {
         this.memory = settings.readMemory();
         this.ignoreResets = settings.ignoreResets();
         this.fetcher = new MemberFetcher(settings, descriptor, this::revoked);
         this.starts = new StartOffsets(fetcher);
-        this.takenOver = descriptor.epoch() > 1;
+        this.progress = new ClientProgress(descriptor.epoch() > 1);
+        this.given = progress.given();
     }
 
     @Override
@@ -99,8 +74,7 @@ public final class MemberConsumer implements GroupClient {
     void want(MemberDescriptor next) {
         settle();
         autoCommit();
-        given.clear();
-        dropped.clear();
+        progress.resubscribed();
         fetcher.want(next);
     }
 
@@ -124,28 +98,24 @@ public final class MemberConsumer implements GroupClient {
         settle();
         autoCommit();
         last = receipt;
-        token = Uuid.randomUuid().toString();
         ReadMemory.Account response =
                 memory.account(Caller.principal(descriptor().creator()));
         try {
             return take(receipt, response, wait, maxRecords, maxBytes);
         } finally {
-            listedNanos = System.nanoTime();
+            progress.listed(Uuid.randomUuid().toString(), System.nanoTime());
             receipt.local().finished().thenRun(() -> response.set(0));
         }
     }
 
     /** The token by which the client confirms the latest list. */
     public String token() {
-        return token;
+        return progress.token();
     }
 
     /** The client has received the list with this token, and no later one. Call it before a read, a commit or a deletion. */
     public void received(String lastToken) {
-        confirms = true;
-        if (streamLeft < 0 && last != null && lastToken.equals(token)) {
-            given.confirm(given.next());
-        }
+        progress.received(lastToken);
     }
 
     /** Returns the last records of a read; the next read starts with them. */
@@ -164,62 +134,40 @@ public final class MemberConsumer implements GroupClient {
      * @param lastEvent what the client has received of the previous stream, if it says so
      */
     public void beginStream(Receipt receipt, long limit, Optional<LastEvent> lastEvent) {
-        lastEvent.ifPresent(this::confirm);
-        if (lastEvent.isPresent() && streamLeft >= 0) {
-            // An automatic commit may have passed records that lay unread in a socket.
-            Map<TopicPartition, Long> unread = streamed.unconfirmed();
-            given.forget(unread.keySet());
-            fetcher.seek(unread);
-            unread.forEach(this::markReceivedUpTo);
-        }
+        lastEvent.map(progress::resumesBehind).ifPresent(fetcher::seek);
         settle();
         autoCommit();
-        rewind(given.first());
+        fetcher.seek(progress.beginStream(limit, lastEvent.orElseGet(LastEvent::none)));
         last = receipt;
-        streamLeft = limit;
-        receivedBefore = new LastEvent(
-                new HashMap<>(lastEvent.map(LastEvent::next).orElse(Map.of())),
-                lastEvent.map(LastEvent::topicIds).orElse(Map.of()));
-    }
-
-    private void confirm(LastEvent event) {
-        given.confirm(event.offsetsIn(topicIds));
-        streamed.confirm(event.offsetsIn(topicIds));
-    }
-
-    private void markReceivedUpTo(TopicPartition partition, long next) {
-        given.add(partition, next - 1);
-        given.confirm(Map.of(partition, next));
     }
 
     /** The id of a topic that records were given out of. Any thread may ask. */
     public Optional<String> topicId(String topic) {
-        return Optional.ofNullable(topicIds.get(topic));
+        return progress.topicId(topic);
     }
 
-    /** A read that has arrived before the latest list was made shows that the client has given that list up. */
+    /** Call it before a read, with the time at which its request came. */
     public void nextReadArrivedAt(long nanos) {
-        if (streamLeft < 0 && nanos - listedNanos < 0) {
-            rewind(given.unconfirmed());
-        }
+        fetcher.seek(progress.nextReadArrivedAt(nanos));
     }
 
     /** The next records of the stream that began with this receipt; empty if it has ended. */
     public Optional<List<ConsumerRecord<byte[], byte[]>>> readOn(
             Receipt receipt, Duration wait, int maxRecords, long maxBytes) {
-        if (!receipt.equals(last) || streamLeft <= 0 || receipt.local().isClientGone()) {
+        if (!receipt.equals(last)
+                || progress.streamLeft() <= 0
+                || receipt.local().isClientGone()) {
             return Optional.empty();
         }
         autoCommit();
         ReadMemory.Account step = memory.account(Caller.principal(descriptor().creator()));
         try {
-            var records = take(receipt, step, wait, (int) Math.min(maxRecords, streamLeft), maxBytes);
+            var records = take(receipt, step, wait, (int) Math.min(maxRecords, progress.streamLeft()), maxBytes);
             skipReceived(records);
-            records.forEach(record -> streamed.add(MemberFetcher.partition(record), record.offset()));
-            streamLeft -= records.size();
+            records.forEach(record -> progress.streamed(MemberFetcher.partition(record), record.offset()));
             long bytes = records.stream().mapToLong(RecordSize::total).sum();
             boolean caughtUp = records.size() < maxRecords && bytes < maxBytes;
-            given.confirm(window.written(bytes, given.next(), System.nanoTime(), caughtUp));
+            progress.written(bytes, System.nanoTime(), caughtUp);
             return Optional.of(records);
         } finally {
             step.set(0);
@@ -233,8 +181,8 @@ public final class MemberConsumer implements GroupClient {
      * @throws HttpError with 409 if records that were given out stay uncommitted
      */
     public void commitDelivered() {
-        boolean complete = !takenOver && dropped.isEmpty();
-        if (streamLeft <= 0 || isStreamBroken()) {
+        boolean complete = !progress.hasLostRecords();
+        if (progress.streamLeft() <= 0 || isStreamBroken()) {
             complete &= settle();
         } else if (!given.unconfirmed().isEmpty()) {
             throw HttpError.coded(
@@ -242,8 +190,7 @@ public final class MemberConsumer implements GroupClient {
                     "The node cannot tell which records of an open stream have arrived; name the offsets to commit, or add last_event_id=");
         }
         commitConfirmed();
-        takenOver = false;
-        dropped.clear();
+        progress.toldOfLostRecords();
         if (!complete) {
             throw HttpError.coded(
                     MemberErrors.CONFLICT,
@@ -254,26 +201,23 @@ public final class MemberConsumer implements GroupClient {
 
     /** Commits the records up to an event of a stream. */
     public void commitUpTo(LastEvent event) {
-        Map<TopicPartition, Long> offsets = event.offsetsIn(topicIds);
-        if (!given.next().keySet().containsAll(offsets.keySet()) && (takenOver || !dropped.isEmpty())) {
+        if (progress.isLost(event)) {
             throw HttpError.coded(
                     MemberErrors.CONFLICT,
                     "The group rebalanced or a node failed; read the records again, or name the offsets to commit");
         }
-        confirm(event);
+        progress.confirm(event);
         commitConfirmed();
     }
 
     /** Commits these offsets, each the next to be read. */
     public void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        store(offsets);
-        offsets.forEach((partition, offset) -> streamed.committed(partition, offset.offset()));
+        store(offsets, true);
     }
 
-    private void store(Map<TopicPartition, OffsetAndMetadata> offsets) {
+    private void store(Map<TopicPartition, OffsetAndMetadata> offsets, boolean named) {
         fetcher.consumer().commitSync(offsets);
-        dropped.removeAll(offsets.keySet());
-        offsets.forEach((partition, offset) -> given.committed(partition, offset.offset()));
+        offsets.forEach((partition, offset) -> progress.committed(partition, offset.offset(), named));
     }
 
     /** The group's committed offsets in these partitions. */
@@ -341,12 +285,11 @@ public final class MemberConsumer implements GroupClient {
                 if (record != null) {
                     if (records.isEmpty()
                             || !records.get(records.size() - 1).topic().equals(record.topic())) {
-                        fetcher.topicId(record.topic()).ifPresent(id -> topicIds.put(record.topic(), id.toString()));
+                        fetcher.topicId(record.topic())
+                                .ifPresent(id -> progress.topicIs(record.topic(), id.toString()));
                     }
                     records.add(record);
-                    given.add(MemberFetcher.partition(record), record.offset());
-                    dropped.remove(MemberFetcher.partition(record));
-                    takenOver = false;
+                    progress.gaveOut(MemberFetcher.partition(record), record.offset());
                     payload += Math.max(1, RecordSize.payload(record));
                     total += RecordSize.total(record);
                     response.set(ReadMemory.COPIES * total);
@@ -358,28 +301,23 @@ public final class MemberConsumer implements GroupClient {
             }
             starts.commit(given.first());
         } catch (RuntimeException failure) {
-            rewind(given.unconfirmed());
+            fetcher.seek(progress.takeBackUnconfirmed());
             throw failure;
         }
         return records;
     }
 
-    /**
-     * After a rebalance or takeover only the client knows what it has received. An offset of an earlier topic of that name is
-     * ignored, and so is one beyond the end of its partition.
-     */
+    /** An offset beyond the end of its partition is ignored. */
     private void skipReceived(List<ConsumerRecord<byte[], byte[]>> records) {
         for (ConsumerRecord<byte[], byte[]> record : List.copyOf(records)) {
             TopicPartition partition = MemberFetcher.partition(record);
-            Long next = receivedBefore.next().remove(partition);
-            if (next != null
-                    && !receivedBefore.isOfAnother(record.topic(), topicIds)
-                    && next > record.offset()
-                    && next <= fetcher.consumer().endOffsets(Set.of(partition)).getOrDefault(partition, 0L)) {
-                records.removeIf(taken -> MemberFetcher.partition(taken).equals(partition));
-                fetcher.seek(Map.of(partition, next));
-                markReceivedUpTo(partition, next);
-            }
+            progress.receivedBeyond(partition, record.offset()).ifPresent(next -> {
+                if (next <= fetcher.consumer().endOffsets(Set.of(partition)).getOrDefault(partition, 0L)) {
+                    records.removeIf(taken -> MemberFetcher.partition(taken).equals(partition));
+                    fetcher.seek(Map.of(partition, next));
+                    progress.receivedUpTo(partition, next);
+                }
+            });
         }
     }
 
@@ -391,16 +329,9 @@ public final class MemberConsumer implements GroupClient {
 
     /** Confirms the records of the previous response, or rewinds to them and returns false. */
     private boolean settle() {
-        Receipt previous = last;
-        boolean isComplete = streamLeft == 0 || (streamLeft < 0 && !confirms);
-        if (previous != null && isComplete && !given.unconfirmed().isEmpty() && wasReceived(previous)) {
-            given.confirm(given.next());
-        }
-        Map<TopicPartition, Long> undelivered = given.unconfirmed();
-        rewind(undelivered);
+        Map<TopicPartition, Long> undelivered = progress.settle(() -> wasReceived(Objects.requireNonNull(last)));
+        fetcher.seek(undelivered);
         last = null;
-        streamed.clear();
-        streamLeft = -1;
         return undelivered.isEmpty();
     }
 
@@ -420,19 +351,13 @@ public final class MemberConsumer implements GroupClient {
         return state == Delivery.State.SENT || (ignoreResets && state == Delivery.State.RESET);
     }
 
-    private void rewind(Map<TopicPartition, Long> offsets) {
-        fetcher.seek(offsets);
-        offsets.forEach(given::takeBack);
-        window = new StreamWindow();
-    }
-
     private void autoCommit() {
         if (descriptor().settings().autoCommit()) {
             try {
                 commitConfirmed();
             } catch (RebalanceInProgressException | CommitFailedException rebalancing) {
                 // The next poll rejoins the group, and the records are delivered again.
-                dropped.addAll(given.committable().keySet());
+                progress.commitRefused();
             }
         }
     }
@@ -451,17 +376,13 @@ public final class MemberConsumer implements GroupClient {
     private void commitConfirmed() {
         Map<TopicPartition, OffsetAndMetadata> offsets = confirmed();
         if (!offsets.isEmpty()) {
-            store(offsets);
+            store(offsets, false);
         }
     }
 
     private void revoked(Collection<TopicPartition> partitions) {
-        given.first().keySet().stream().filter(partitions::contains).forEach(dropped::add);
-        given.forget(partitions);
-        streamed.forget(partitions);
-        topicIds.keySet()
-                .retainAll(assignment().stream().map(TopicPartition::topic).collect(Collectors.toSet()));
-        window = new StreamWindow();
+        progress.revoked(
+                partitions, assignment().stream().map(TopicPartition::topic).collect(Collectors.toSet()));
     }
 
     private void beforeSeek(Collection<TopicPartition> partitions) {
@@ -471,7 +392,6 @@ public final class MemberConsumer implements GroupClient {
             }
         }
         fetcher.drop(partitions);
-        given.forget(partitions);
-        window = new StreamWindow();
+        progress.sought(partitions);
     }
 }

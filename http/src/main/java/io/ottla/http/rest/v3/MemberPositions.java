@@ -1,7 +1,7 @@
 package io.ottla.http.rest.v3;
 
-import io.ottla.http.rest.member.LastEvent;
-import io.ottla.http.rest.member.MemberConsumer;
+import io.ottla.http.rest.member.state.ClientProgress;
+import io.ottla.http.rest.member.state.LastEvent;
 import io.ottla.http.rest.stream.EventIds;
 import io.ottla.web.endpoint.Call;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ final class MemberPositions implements EventIds {
     /** A browser that has got no record then says so when it comes back. */
     @Override
     public Optional<String> first() {
-        return resumes ? Optional.empty() : Optional.of(MemberConsumer.NO_TOKEN);
+        return resumes ? Optional.empty() : Optional.of(ClientProgress.NO_TOKEN);
     }
 
     @Override

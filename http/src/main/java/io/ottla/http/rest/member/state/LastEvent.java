@@ -1,4 +1,4 @@
-package io.ottla.http.rest.member;
+package io.ottla.http.rest.member.state;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -11,6 +11,11 @@ import org.apache.kafka.common.TopicPartition;
  * @param topicIds of those topics for which the client names one
  */
 public record LastEvent(Map<TopicPartition, Long> next, Map<String, String> topicIds) {
+    /** Of a client that names none. */
+    public static LastEvent none() {
+        return new LastEvent(Map.of(), Map.of());
+    }
+
     /** Without the offsets that belong to a deleted topic of the same name. */
     Map<TopicPartition, Long> offsetsIn(Map<String, String> currentIds) {
         Map<TopicPartition, Long> offsets = new HashMap<>(next);
