@@ -344,4 +344,24 @@ class StreamsGroupTest {
                 .toList();
         return Tasks.of(tasks, List.of(), List.of());
     }
+
+    @Test
+    void aShutdownEndsWhenTheStaticMembersAreAway() {
+        app.beat("a", 0).with(beat -> beat.instance = Optional.of("one")).accepted();
+        app.beat("b", 0).with(beat -> beat.instance = Optional.of("two")).accepted();
+        app.beat("a", -2)
+                .with(beat -> {
+                    beat.instance = Optional.of("one");
+                    beat.shutdown = true;
+                })
+                .send();
+        assertThat(kinds(app.beat("c", 0).accepted())).contains(Kind.SHUTDOWN_APPLICATION);
+        app.beat("c", -1).send();
+        app.beat("b", -2).with(beat -> beat.instance = Optional.of("two")).send();
+
+        assertThat(kinds(app.beat("d", 0)
+                        .with(beat -> beat.instance = Optional.of("one"))
+                        .accepted()))
+                .doesNotContain(Kind.SHUTDOWN_APPLICATION);
+    }
 }

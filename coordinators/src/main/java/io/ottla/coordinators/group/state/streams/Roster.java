@@ -49,6 +49,11 @@ final class Roster {
         return members.isEmpty() && targets.isEmpty() && assignments.isEmpty();
     }
 
+    /** Whether no member runs. A static member that has stopped keeps its place. */
+    boolean allAreAway() {
+        return members.keySet().stream().allMatch(id -> assignment(id).equals(TaskAssignment.AWAY));
+    }
+
     Optional<StreamsMember> member(String id) {
         return Optional.ofNullable(members.get(id));
     }

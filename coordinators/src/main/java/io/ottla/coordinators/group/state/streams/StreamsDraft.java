@@ -86,6 +86,8 @@ final class StreamsDraft {
     private void admit() {
         if (group.size() == 0) {
             group.delayedUntilMs = now.steadyMs() + settings.initialDelayMs();
+        }
+        if (roster.allAreAway()) {
             group.stoppedBy = Optional.empty();
         }
         if (newTopology) {
