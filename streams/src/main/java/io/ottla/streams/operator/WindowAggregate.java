@@ -2,6 +2,7 @@ package io.ottla.streams.operator;
 
 import io.ottla.streams.store.Cursor;
 import io.ottla.streams.store.ExpiryHold;
+import io.ottla.streams.task.OperatorTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +34,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
     final StateStore store;
     private final long delay;
     private final @Nullable Finals finals;
+    private final OperatorTimes.Time clock;
     private long streamTime = -1;
 
     @SuppressWarnings("this-escape") // Finals calls back only once records arrive.
@@ -41,6 +43,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
         this.fold = fold;
         this.delay = delay;
         store = Objects.requireNonNull(out.store);
+        clock = out.context.task().times().of(out.context.node(), store.name());
         finals = onClose ? new Finals() : null;
         if (!onClose) {
             out.context.task().progress().remove(store.name());
@@ -67,7 +70,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
         if (out.context.drop(record.key() == null, "its key is null")) {
             return;
         }
-        streamTime = Math.max(streamTime, record.timestamp());
+        streamTime = clock.advance(record.timestamp());
         if (finals == null) {
             add(record, streamTime - delay);
         } else {

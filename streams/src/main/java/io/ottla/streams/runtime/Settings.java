@@ -64,6 +64,9 @@ public record Settings(
         HostInfo.buildFromEndpoint(endpoint);
         boolean transactional = config.getBoolean(StreamsConfig.TRANSACTIONAL_STATE_STORES_CONFIG);
         long uncommittedBytes = config.getLong(StreamsConfig.STATESTORE_UNCOMMITTED_MAX_BYTES_CONFIG);
+        if (!given.containsKey(StreamsConfig.STATESTORE_UNCOMMITTED_MAX_BYTES_CONFIG)) {
+            uncommittedBytes = Math.min(uncommittedBytes, Runtime.getRuntime().maxMemory() / 8);
+        }
         return new Settings(
                 applicationId,
                 endpoint,

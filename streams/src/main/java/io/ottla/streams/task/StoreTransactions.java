@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.streams.processor.StateStore;
 
-/** The transactions of a task's stores (KIP-892). Without {@code enable.transactional.statestores} only {@link #rollBack} has an effect. */
+/** The transactions of a task's stores (KIP-892). With {@code enable.transactional.statestores=false} only {@link #rollBack} has an effect. */
 public final class StoreTransactions {
     private final TaskContext context;
     private final boolean enabled;
@@ -16,7 +16,7 @@ public final class StoreTransactions {
         this.enabled = enabled;
     }
 
-    /** Whether the application has asked for them. */
+    /** False for global stores, and where the application has switched them off. */
     public boolean enabled() {
         return enabled;
     }

@@ -139,6 +139,7 @@ public final class Task {
     /** Continues from the metadata of a committed offset. */
     public void resume(TopicPartition partition, String metadata) {
         long time = OffsetMetadata.decode(metadata, context.progress);
+        context.times.takeFrom(context.progress);
         input(partition).partitionTime = time;
         context.streamTime = Math.max(context.streamTime, time);
     }
@@ -319,6 +320,7 @@ public final class Task {
     /** The offset behind the last processed or dropped record of each input that has one. */
     public Map<TopicPartition, OffsetAndMetadata> offsets() {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        Map<String, Long> progress = context.times.addedTo(context.progress);
         inputs.forEach((partition, input) -> {
             if (input.nextOffset >= 0) {
                 offsets.put(
@@ -326,7 +328,7 @@ public final class Task {
                         new OffsetAndMetadata(
                                 input.nextOffset,
                                 input.leaderEpoch,
-                                OffsetMetadata.encode(input.partitionTime, context.progress)));
+                                OffsetMetadata.encode(input.partitionTime, progress)));
             }
         });
         return offsets;

@@ -43,6 +43,7 @@ public class TaskContext extends BaseContext implements StoreContext {
     final List<CommitCallback> commitCallbacks = new ArrayList<>();
     final WorkingThread worker = new WorkingThread();
     final Map<String, Long> progress = new HashMap<>();
+    final OperatorTimes times = new OperatorTimes();
     final Schedule byStreamTime = new Schedule();
     final Schedule byWallClock = new Schedule();
     final List<Runnable> heldWrites = new ArrayList<>();
@@ -69,6 +70,11 @@ public class TaskContext extends BaseContext implements StoreContext {
         return progress;
     }
 
+    /** The stream times of operators, which survive a restart too. */
+    public OperatorTimes times() {
+        return times;
+    }
+
     /** One object for all processors of this task that ask for the name. */
     @SuppressWarnings("unchecked") // Each name has one type.
     public <T> T shared(String name, Supplier<T> initial) {
@@ -80,6 +86,7 @@ public class TaskContext extends BaseContext implements StoreContext {
         streamTime = -1;
         commitRequested = false;
         progress.clear();
+        times.clear();
         shared.clear();
         afterCommit.clear();
         heldWrites.clear();

@@ -90,7 +90,7 @@ final class SettingDefinitions {
                 ConfigDef.Type.STRING,
                 new File(System.getProperty("java.io.tmpdir"), "kafka-streams").getPath());
         define(all, "statestore.cache.max.bytes", ConfigDef.Type.LONG, 10485760L, Range.atLeast(0));
-        define(all, "enable.transactional.statestores", ConfigDef.Type.BOOLEAN, false);
+        define(all, "enable.transactional.statestores", ConfigDef.Type.BOOLEAN, true);
         define(all, "statestore.uncommitted.max.bytes", ConfigDef.Type.LONG, 64L << 20, Range.atLeast(-1));
         define(
                 all,

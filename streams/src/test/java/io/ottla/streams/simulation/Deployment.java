@@ -7,12 +7,15 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.state.RocksDBConfigSetter;
 import org.rocksdb.Options;
 
@@ -43,11 +46,15 @@ final class Deployment {
     final boolean exactlyOnce;
     final boolean transactional;
     final boolean staticMembers;
+    final boolean streamsGroup;
+    final Optional<GlobalData> global;
+    final AtomicBoolean failsOnce = new AtomicBoolean();
 
     /** The process of each machine, by its name. */
     final SortedMap<String, SimulatedProcess> machines = new TreeMap<>();
 
-    Deployment(SimulatedCluster cluster, Path folder) {
+    Deployment(SimulatedCluster cluster, Path folder, boolean streamsGroup, boolean hasGlobalStores) {
+        this.streamsGroup = streamsGroup;
         this.cluster = cluster;
         this.folder = folder;
         random = cluster.random;
@@ -66,6 +73,12 @@ final class Deployment {
         settings.put("num.standby.replicas", random.nextInt(3) / 2);
         settings.put("acceptable.recovery.lag", random.nextBoolean() ? 5 : 10_000);
         SimulatedApplication.createInputs(cluster.log, partitions);
+        global = hasGlobalStores ? Optional.of(new GlobalData(cluster.log, random, onDisk)) : Optional.empty();
+        global.ifPresent(data -> data.configure(settings));
+        if (streamsGroup) {
+            settings.put("group.protocol", "streams");
+            cluster.group = new SimulatedStreamsGroup(cluster.clock, random, partitions);
+        }
     }
 
     /** Adds a machine with 1 to 4 threads. */
@@ -96,7 +109,19 @@ final class Deployment {
         if (staticMembers) {
             own.put("group.instance.id", machine);
         }
-        var process = new SimulatedProcess(cluster, version, own, application.topology(version));
+        StreamsBuilder builder = application.builder(version, failsOnce);
+        global.ifPresent(data -> data.addTo(builder));
+        var process = new SimulatedProcess(cluster, version, own, builder.build());
+        if (global.isPresent() && random.nextInt(4) == 0) {
+            // It may die while it loads the global stores.
+            process.dieAfter(random.nextInt(4));
+        }
+        process.start();
+        if (process.isDead()) {
+            process.bury();
+            return start(machine, version, threads);
+        }
+        process.dieAfter(Integer.MAX_VALUE);
         cluster.processes.remove(machines.put(machine, process));
         cluster.processes.add(process);
         return process;
@@ -126,7 +151,7 @@ final class Deployment {
 
     /** The machine of the group's leader. */
     String leader() {
-        SimulatedMember leader = cluster.group.leader().orElseThrow();
+        SimulatedMember leader = ((SimulatedGroup) cluster.group).leader().orElseThrow();
         return machines.keySet().stream()
                 .filter(machine -> leader.process == machines.get(machine))
                 .findAny()
@@ -136,7 +161,8 @@ final class Deployment {
     /** Runs until every task of one version runs, and the instances of that version are balanced. */
     void settle() {
         cluster.runUntil("all tasks run", this::allTasksRun);
-        cluster.runUntil("the instances are balanced by their threads", () -> allTasksRun() && isBalanced());
+        cluster.runUntil(
+                "the instances are balanced by their threads", () -> allTasksRun() && (streamsGroup || isBalanced()));
     }
 
     private List<SimulatedProcess> working() {
@@ -185,7 +211,8 @@ final class Deployment {
 
     @Override
     public String toString() {
-        return application + ", " + partitions + " partitions, " + (staticMembers ? "static, " : "") + settings
+        return application + ", " + partitions + " partitions, " + (staticMembers ? "static, " : "")
+                + (global.isPresent() ? "global stores, " : "") + settings
                 + machines.values().stream().map(process -> "\n  " + process).collect(Collectors.joining());
     }
 }

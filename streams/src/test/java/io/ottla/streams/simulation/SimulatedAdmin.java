@@ -11,8 +11,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
+import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
+import org.apache.kafka.clients.admin.DescribeConsumerGroupsResult;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
+import org.apache.kafka.clients.admin.DescribeFeaturesResult;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsResult;
+import org.apache.kafka.clients.admin.FeatureMetadata;
+import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
@@ -32,6 +38,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
@@ -118,6 +125,23 @@ record SimulatedAdmin(SimulatedLog log) {
 
     public ListGroupsResult listGroups(ListGroupsOptions options) {
         return result(ListGroupsResult.class, answer(List::of));
+    }
+
+    public DescribeFeaturesResult describeFeatures(DescribeFeaturesOptions options) {
+        var features = Map.of("streams.version", new FinalizedVersionRange((short) 1, (short) 1));
+        return result(
+                DescribeFeaturesResult.class,
+                answer(() -> result(FeatureMetadata.class, features, Optional.empty(), Map.of())));
+    }
+
+    /** Only a member of a streams group asks, and its group never is a classic one. */
+    public DescribeConsumerGroupsResult describeConsumerGroups(
+            Collection<String> groups, DescribeConsumerGroupsOptions options) {
+        return new DescribeConsumerGroupsResult(each(
+                groups,
+                group -> answer(() -> {
+                    throw new GroupIdNotFoundException(group);
+                })));
     }
 
     public void deleteRecords(Map<TopicPartition, RecordsToDelete> records) {}

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.StreamsBuilder;
-import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.kstream.Grouped;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Materialized;
@@ -85,7 +85,11 @@ record SimulatedApplication(Kind kind, boolean onDisk, boolean cached) {
         log.create("uneven", partitions + 1);
     }
 
-    Topology topology(Version version) {
+    /** The handler answers it by stopping all instances. */
+    static final class Fatal extends RuntimeException {}
+
+    /** The application fails with {@link Fatal} at the next record after the flag was set. */
+    StreamsBuilder builder(Version version, AtomicBoolean failsOnce) {
         StreamsBuilder builder = new StreamsBuilder();
         KStream<String, String> input = builder.stream(
                 switch (version) {
@@ -113,6 +117,11 @@ record SimulatedApplication(Kind kind, boolean onDisk, boolean cached) {
             };
             input.process(booking, name);
         }
+        input.foreach((key, value) -> {
+            if (failsOnce.getAndSet(false)) {
+                throw new Fatal();
+            }
+        });
         if (version == Version.ADDED_GROUPING) {
             input.groupBy((key, value) -> "all " + key, Grouped.as("regrouped"))
                     .count(Materialized.as(Stores.inMemoryKeyValueStore("counts")));
@@ -121,7 +130,7 @@ record SimulatedApplication(Kind kind, boolean onDisk, boolean cached) {
                     builder.<String, String>table("uneven", Materialized.as(Stores.inMemoryKeyValueStore("rows"))),
                     String::concat);
         }
-        return builder.build();
+        return builder;
     }
 
     private StoreBuilder<?> store(String name) {

@@ -1,10 +1,12 @@
 package io.ottla.streams.simulation;
 
+import io.ottla.streams.runtime.group.StreamsGroupConsumers;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -12,12 +14,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.internals.StreamsRebalanceData;
+import org.apache.kafka.clients.consumer.internals.StreamsRebalanceListener;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.streams.KafkaClientSupplier;
 
 /** The clients of one process. The process can die before and after each of their calls to a broker. */
-record SimulatedClients(SimulatedLog log, SimulatedGroup group, Random random, SimulatedProcess process)
-        implements KafkaClientSupplier {
+record SimulatedClients(SimulatedLog log, Coordinator group, Random random, SimulatedProcess process)
+        implements KafkaClientSupplier, StreamsGroupConsumers {
     private static final Set<String> REMOTE = Set.of(
             "poll",
             "committed",
@@ -42,7 +46,7 @@ record SimulatedClients(SimulatedLog log, SimulatedGroup group, Random random, S
 
     @Override
     public Consumer<byte[], byte[]> getConsumer(Map<String, Object> settings) {
-        return client(Consumer.class, new SimulatedMember(log, group, random, settings, process));
+        return client(Consumer.class, new SimulatedMember(log, (SimulatedGroup) group, random, settings, process));
     }
 
     @Override
@@ -52,7 +56,21 @@ record SimulatedClients(SimulatedLog log, SimulatedGroup group, Random random, S
 
     @Override
     public Consumer<byte[], byte[]> getGlobalConsumer(Map<String, Object> settings) {
-        throw new UnsupportedOperationException("The simulation has no global stores");
+        process.globalReader = new SimulatedConsumer(log, random);
+        return client(Consumer.class, process.globalReader);
+    }
+
+    @Override
+    public Consumer<byte[], byte[]> connect(Map<String, Object> settings, StreamsRebalanceData data) {
+        var member = new SimulatedStreamsMember(log, (SimulatedStreamsGroup) group, random, settings, process, data);
+        Consumer<byte[], byte[]> consumer = client(Consumer.class, member);
+        process.streamsMembers.put(consumer, member);
+        return consumer;
+    }
+
+    @Override
+    public void subscribe(Consumer<byte[], byte[]> consumer, List<String> topics, StreamsRebalanceListener listener) {
+        process.streamsMembers.get(consumer).subscribe(listener);
     }
 
     /** Gives the target the client's interface, of which it has only a few methods. */

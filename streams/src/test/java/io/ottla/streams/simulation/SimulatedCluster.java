@@ -13,9 +13,10 @@ final class SimulatedCluster {
 
     final SimulatedClock clock = new SimulatedClock();
     final SimulatedLog log = new SimulatedLog(clock);
-    final SimulatedGroup group = new SimulatedGroup(clock);
     final List<SimulatedProcess> processes = new ArrayList<>();
     final Random random;
+    Coordinator group = new SimulatedGroup(clock);
+
     private final Runnable afterRound;
 
     SimulatedCluster(Random random, Runnable afterRound) {

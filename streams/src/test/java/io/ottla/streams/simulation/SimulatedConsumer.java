@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -80,6 +81,10 @@ class SimulatedConsumer {
         partitions.forEach(partition -> seek(partition, 0));
     }
 
+    public void seekToEnd(Collection<TopicPartition> partitions) {
+        partitions.forEach(partition -> seek(partition, log.end(partition)));
+    }
+
     public long position(TopicPartition partition, Duration timeout) {
         return positions.get(partition);
     }
@@ -93,6 +98,23 @@ class SimulatedConsumer {
 
     public List<PartitionInfo> partitionsFor(String topic, Duration timeout) {
         return log.describe(topic);
+    }
+
+    public List<PartitionInfo> partitionsFor(String topic) {
+        return log.describe(topic);
+    }
+
+    public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
+        Map<TopicPartition, Long> ends = new TreeMap<>(ORDER);
+        partitions.forEach(partition -> ends.put(partition, log.stableEnd(partition)));
+        return ends;
+    }
+
+    /** Whether it stands at the end of each partition of a topic. */
+    boolean hasRead(String topic) {
+        return log.describe(topic).stream()
+                .map(info -> new TopicPartition(topic, info.partition()))
+                .allMatch(partition -> positions.getOrDefault(partition, 0L) == log.end(partition));
     }
 
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {

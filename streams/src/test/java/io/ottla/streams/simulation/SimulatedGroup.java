@@ -14,10 +14,7 @@ import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
 /** The coordinator of one classic group. */
-final class SimulatedGroup {
-    static final long SESSION_MS = 3000;
-    private static final long STATIC_SESSION_MS = 12_000;
-
+final class SimulatedGroup implements Coordinator {
     /** How long a rebalance waits for a static member, which then stays in the group with its last subscription. */
     private static final long REBALANCE_MS = 5000;
 
@@ -111,8 +108,9 @@ final class SimulatedGroup {
         }
     }
 
-    /** Takes the heartbeats, expels silent members, and ends the joining when all have joined. */
-    void tick() {
+    /** Also ends the joining when all have joined. */
+    @Override
+    public void tick() {
         long nowMs = time.milliseconds();
         for (Seat seat : List.copyOf(seats)) {
             if (seat.member.sendsHeartbeats()) {
@@ -160,14 +158,15 @@ final class SimulatedGroup {
         phase = Phase.STABLE;
     }
 
-    /** Throws unless the member may commit. */
-    void requireCurrent(String memberId, int itsGeneration) {
+    @Override
+    public void requireCurrent(String memberId, int itsGeneration) {
         if (itsGeneration != generation || seats.stream().noneMatch(seat -> seat.id.equals(memberId))) {
             throw new CommitFailedException();
         }
     }
 
-    boolean isSettled() {
+    @Override
+    public boolean isSettled() {
         return phase == Phase.STABLE
                 && seats.stream().allMatch(seat -> seat.member.sendsHeartbeats() && seat.member.isSettled());
     }

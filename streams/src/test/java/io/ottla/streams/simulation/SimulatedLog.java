@@ -92,6 +92,10 @@ final class SimulatedLog {
         }
     }
 
+    void addPartition(String topic) {
+        partitions.put(new TopicPartition(topic, topics.merge(topic, 1, Integer::sum) - 1), new ArrayList<>());
+    }
+
     List<PartitionInfo> describe(String topic) {
         return IntStream.range(0, topics.getOrDefault(topic, 0))
                 .mapToObj(number -> new PartitionInfo(topic, number, null, new Node[0], new Node[0]))

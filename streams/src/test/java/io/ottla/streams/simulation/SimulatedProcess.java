@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,8 @@ final class SimulatedProcess implements Scheduler {
     final SimulatedApplication.Version version;
     final int threads;
     final Supervisor engine;
+    final Map<Object, SimulatedStreamsMember> streamsMembers = new IdentityHashMap<>();
+    SimulatedConsumer globalReader;
     private int callsUntilDeath = Integer.MAX_VALUE;
     private boolean dead;
     private long frozenUntilMs;
@@ -65,15 +69,33 @@ final class SimulatedProcess implements Scheduler {
                 this,
                 (next, old) -> {});
         engine.onFailure(error -> {
+            if (error.getCause() instanceof SimulatedApplication.Fatal) {
+                return StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse.SHUTDOWN_APPLICATION;
+            }
             failure = dead ? failure : error;
             return StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
         });
-        engine.start();
+    }
+
+    /** Returns once the global stores are loaded, or the process has died meanwhile. */
+    void start() {
+        try {
+            engine.start();
+        } catch (StreamsException e) {
+            if (!dead) {
+                throw e;
+            }
+        }
     }
 
     @Override
     public void start(Worker worker) {
         workers.add(worker);
+        while (worker.getName().endsWith("GlobalStreamThread")
+                && workers.contains(worker)
+                && engine.localState().globalStores().isEmpty()) {
+            step(worker);
+        }
     }
 
     @Override
@@ -101,10 +123,16 @@ final class SimulatedProcess implements Scheduler {
     /** A worker that waits inside a step takes no other. */
     private void step(Worker worker) {
         if (workers.contains(worker) && stepping.add(worker)) {
-            boolean more = worker.step();
-            stepping.remove(worker);
-            if (!more) {
-                workers.remove(worker);
+            boolean more = false;
+            try {
+                more = worker.step();
+            } catch (Killed whileFailing) {
+                // Its process has died, so nobody sees how the thread ends.
+            } finally {
+                stepping.remove(worker);
+                if (!more) {
+                    workers.remove(worker);
+                }
             }
         }
     }

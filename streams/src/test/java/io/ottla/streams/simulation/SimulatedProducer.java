@@ -30,18 +30,14 @@ final class SimulatedProducer {
 
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final SimulatedLog log;
-    private final SimulatedGroup group;
+    private final Coordinator group;
     private final Random random;
     private final @Nullable String transactionalId;
     private final BooleanSupplier alive;
     private SimulatedLog.@Nullable Transaction transaction;
 
     SimulatedProducer(
-            SimulatedLog log,
-            SimulatedGroup group,
-            Random random,
-            Map<String, Object> settings,
-            BooleanSupplier alive) {
+            SimulatedLog log, Coordinator group, Random random, Map<String, Object> settings, BooleanSupplier alive) {
         this.log = log;
         this.group = group;
         this.random = random;

@@ -26,15 +26,16 @@ final class Story implements AutoCloseable {
     private Version version = Version.FIRST;
     private boolean writing = true;
 
+    /** Every fourth seed has a streams group, and three of eight have global stores. */
     Story(long seed, Path folder) {
         random = new Random(new SplittableRandom(seed).nextLong());
         cluster = new SimulatedCluster(random, this::afterRound);
-        deployment = new Deployment(cluster, folder);
+        deployment = new Deployment(cluster, folder, seed % 4 == 1, seed % 8 == 1 || seed % 4 == 2);
         workload = new Workload(deployment.application, cluster.log, random, deployment.partitions);
     }
 
     void run() {
-        cluster.log.absent = random.nextInt(5) == 0;
+        cluster.log.absent = random.nextInt(5) == 0 && deployment.global.isEmpty();
         for (int left = random.nextInt(deployment.application.onDisk() ? 2 : 4); left >= 0; left--) {
             deployment.add(version);
         }
@@ -60,8 +61,10 @@ final class Story implements AutoCloseable {
                 throw new AssertionError("An instance whose version works has failed: " + process, process.failure);
             }
         }
+        deployment.global.ifPresent(data -> cluster.processes.forEach(data::isCaughtUp));
         if (writing && !cluster.log.absent) {
             workload.write();
+            deployment.global.ifPresent(GlobalData::write);
         }
         if (random.nextInt(20) == 0) {
             cluster.log.compact(random);
@@ -76,7 +79,17 @@ final class Story implements AutoCloseable {
 
     private void act() {
         String machine = deployment.anyMachine();
-        switch (random.nextInt(8)) {
+        int choice = random.nextInt(8);
+        if (choice > 4 && deployment.streamsGroup) {
+            // Versions cannot run side by side there.
+            if (choice == 5) {
+                stopAll();
+            } else {
+                replace(machine, version, false);
+            }
+            return;
+        }
+        switch (choice) {
             case 0, 1 -> replace(machine, version, true);
             case 2 -> scale(machine);
             case 3 -> {
@@ -100,6 +113,17 @@ final class Story implements AutoCloseable {
         }
         cluster.run(random.nextInt(4));
         deployment.restart(machine, next);
+    }
+
+    /** A handler stops the application once, and a supervisor starts each instance again soon after it has ended. */
+    private void stopAll() {
+        acts.add("stop the application");
+        deployment.settle();
+        List<SimulatedProcess> stopped = List.copyOf(cluster.processes);
+        deployment.failsOnce.set(true);
+        cluster.runUntil("all instances stop", () -> stopped.stream().allMatch(SimulatedProcess::hasEnded));
+        List.copyOf(deployment.machines.keySet()).forEach(machine -> deployment.restart(machine, version));
+        deployment.settle();
     }
 
     private void scale(String machine) {
@@ -160,7 +184,7 @@ final class Story implements AutoCloseable {
             cluster.runUntil(bad + " is refused", () -> canary.failure != null);
             assertThat(canary.failure).isInstanceOfAny(TopologyException.class, MissingSourceTopicException.class);
         }
-        if (leads && cluster.group.leader().orElseThrow().process == canary) {
+        if (leads && ((SimulatedGroup) cluster.group).leader().orElseThrow().process == canary) {
             cluster.run(1);
             assertThat(others)
                     .as("the tasks of the other instances")
@@ -199,6 +223,9 @@ final class Story implements AutoCloseable {
         deployment.settle();
         cluster.runUntil("the input is committed", () -> cluster.log.consumed(SimulatedApplication.INPUT::equals));
         deployment.settle();
+        deployment.global.ifPresent(data -> cluster.runUntil(
+                "the global stores are at their ends",
+                () -> cluster.processes.stream().allMatch(data::isCaughtUp)));
     }
 
     /** An instance without files must find in the compacted changelogs what the live stores hold. */

@@ -51,7 +51,7 @@ class StreamsSimulation {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {0, 1, 2, 3})
+    @ValueSource(longs = {0, 3, 4, 7})
     void aRefusedVersionThatReplacesItsThreadsLeavesTheTasksToTheOthers(long seed, @TempDir Path folder) {
         try (Story story = new Story(seed, folder)) {
             story.retryBadVersion();

@@ -11,18 +11,14 @@ import io.ottla.streams.topology.TopologyPlan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.internals.AsyncKafkaConsumer;
 import org.apache.kafka.clients.consumer.internals.StreamsRebalanceData;
 import org.apache.kafka.clients.consumer.internals.StreamsRebalanceListener;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.streams.errors.TopologyException;
 import org.apache.kafka.streams.processor.TaskId;
 
@@ -33,6 +29,7 @@ final class StreamsProtocol implements MemberProtocol, StreamsRebalanceListener 
     private final Instance app;
     private final LocalState state;
     private final Membership member;
+    private final StreamsGroupConsumers consumers;
     private final TopologyPlan described;
     private final StreamsGroupData translation;
     private final StreamsRebalanceData data;
@@ -46,6 +43,7 @@ final class StreamsProtocol implements MemberProtocol, StreamsRebalanceListener 
     StreamsProtocol(Instance app, LocalState state, Membership member) {
         this.app = app;
         this.state = state;
+        consumers = app.clients() instanceof StreamsGroupConsumers own ? own : new StreamsGroupConsumers() {};
         described = app.plan();
         this.member = member;
         translation = new StreamsGroupData(app);
@@ -55,12 +53,7 @@ final class StreamsProtocol implements MemberProtocol, StreamsRebalanceListener 
 
     @Override
     public Consumer<byte[], byte[]> connect(Map<String, Object> settings) {
-        var bytes = new ByteArrayDeserializer();
-        return new AsyncKafkaConsumer<>(
-                new ConsumerConfig(ConsumerConfig.appendDeserializerToConfig(settings, bytes, bytes)),
-                bytes,
-                bytes,
-                Optional.of(data));
+        return consumers.connect(settings, data);
     }
 
     /** Checks the topics first, because the coordinator would give a renamed store an empty changelog. */
@@ -81,7 +74,7 @@ final class StreamsProtocol implements MemberProtocol, StreamsRebalanceListener 
         List<String> topics = app.plan().subtopologies().stream()
                 .flatMap(part -> part.sourceTopics().stream())
                 .toList();
-        ((AsyncKafkaConsumer<byte[], byte[]>) member.consumer()).subscribe(topics, this);
+        consumers.subscribe(member.consumer(), topics, this);
     }
 
     private void checkTopics() {

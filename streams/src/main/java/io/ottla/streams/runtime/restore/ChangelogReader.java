@@ -2,7 +2,6 @@ package io.ottla.streams.runtime.restore;
 
 import io.ottla.streams.metrics.TaskMetrics;
 import io.ottla.streams.runtime.Instance;
-import io.ottla.streams.task.Task;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads changelogs into stores: up to given ends for an active task, and without end for a standby. Not thread-safe. */
-public final class ChangelogReader {
+final class ChangelogReader {
     private static final Logger LOG = LoggerFactory.getLogger(ChangelogReader.class);
     private static final long ENDLESS = Long.MAX_VALUE;
 
@@ -72,7 +71,7 @@ public final class ChangelogReader {
     private final ChangelogLags lags;
 
     /** Takes over the consumer's assignment. The caller closes the consumer. */
-    public ChangelogReader(Instance app, RestoreListeners listeners, Consumer<byte[], byte[]> consumer) {
+    ChangelogReader(Instance app, RestoreListeners listeners, Consumer<byte[], byte[]> consumer) {
         this.app = app;
         this.listeners = listeners;
         this.consumer = consumer;
@@ -90,7 +89,7 @@ public final class ChangelogReader {
     }
 
     /** Begins to read each changelog up to its end. Throws {@link TaskCorruptedException} if a store is ahead of it. */
-    public void restore(LocalTask task, Map<TopicPartition, Long> ends) {
+    void restore(LocalTask task, Map<TopicPartition, Long> ends) {
         ends.forEach((changelog, end) -> add(new Reading(task, changelog, end, false)));
         for (TopicPartition changelog : ends.keySet()) {
             finishAtEnd(Objects.requireNonNull(readings.get(changelog)));
@@ -106,9 +105,7 @@ public final class ChangelogReader {
                     from,
                     reading.changelog,
                     reading.end);
-            if (!reading.task.part().global()) {
-                reading.task.foundAhead();
-            }
+            reading.task.foundAhead();
             throw new TaskCorruptedException(Set.of(reading.task.id()));
         }
         readings.put(reading.changelog, reading);
@@ -161,7 +158,7 @@ public final class ChangelogReader {
     }
 
     /** Whether no changelog of the task is being read. */
-    public boolean finished(LocalTask task) {
+    boolean finished(LocalTask task) {
         return Collections.disjoint(readings.keySet(), task.changelogs().keySet());
     }
 
@@ -182,11 +179,6 @@ public final class ChangelogReader {
         return reading.limited
                 ? limits.lag(reading.changelog, reading.position())
                 : lags.of(reading.changelog).orElse(LocalTask.UNKNOWN_LAG);
-    }
-
-    /** Applies one fetch, and returns the number of its records. */
-    public int poll(Duration wait) {
-        return apply(fetch(wait));
     }
 
     ConsumerRecords<byte[], byte[]> fetch(Duration wait) {
@@ -251,7 +243,7 @@ public final class ChangelogReader {
                 .filter(record -> record.offset() < limit && record.key() != null)
                 .toList();
         if (!records.isEmpty()) {
-            write(reading, records);
+            reading.task.core().restore(reading.store, records);
             report(reading, records.get(records.size() - 1).offset(), records.size());
         }
         long reached = Math.min(limit, consumerPosition(reading.changelog));
@@ -263,24 +255,6 @@ public final class ChangelogReader {
                     .ifPresent(record -> consumer.seek(reading.changelog, record.offset()));
         }
         finishAtEnd(reading);
-    }
-
-    private void write(Reading reading, List<ConsumerRecord<byte[], byte[]>> records) {
-        Task core = reading.task.core();
-        // A global table's raw bytes would keep the unreadable records that the running instances have skipped.
-        if (app.plan().reprocesses(reading.store) || (reading.task.part().global() && core.maySkipUnreadable())) {
-            reading.task.beforeReprocessing(reading.store);
-            long unreadable = core.unreadableRecords();
-            core.add(reading.changelog, records);
-            while (core.buffered(reading.changelog) > 0) {
-                core.process();
-            }
-            if (core.unreadableRecords() > unreadable && !app.plan().reprocesses(reading.store)) {
-                reading.task.skippedWhileLoading(reading.changelog);
-            }
-        } else {
-            core.restore(reading.store, records);
-        }
     }
 
     private void report(Reading reading, long last, int count) {

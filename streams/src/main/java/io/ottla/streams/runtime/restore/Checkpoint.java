@@ -31,6 +31,10 @@ public record Checkpoint(Path folder) {
         return Files.exists(file());
     }
 
+    long writtenMs() {
+        return file().toFile().lastModified();
+    }
+
     /** Empty if the checkpoint is missing or cannot be trusted. */
     Optional<Map<TopicPartition, Long>> read() {
         try {

@@ -1,16 +1,13 @@
 package io.ottla.streams.runtime.restore;
 
 import io.ottla.streams.metrics.MetricsRegistry;
-import io.ottla.streams.runtime.Failures;
 import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.store.CacheBudget;
-import io.ottla.streams.store.DamagedStoreException;
 import io.ottla.streams.task.Placement;
 import io.ottla.streams.task.Task;
 import io.ottla.streams.task.TaskHost;
 import io.ottla.streams.topology.Subtopology;
 import java.io.File;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +17,6 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.processor.RecordContext;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.TaskId;
@@ -41,9 +37,6 @@ public final class LocalTask implements TaskHost {
         RUNNING
     }
 
-    /** The id of the task that holds the global stores. */
-    public static final TaskId GLOBAL = new TaskId(-1, -1);
-
     /** The lag of a copy whose changelog ends are not known yet. */
     static final long UNKNOWN_LAG = Integer.MAX_VALUE;
 
@@ -53,9 +46,9 @@ public final class LocalTask implements TaskHost {
     private final LocalState state;
     private final TaskId id;
     private final Subtopology part;
-    private volatile Map<TopicPartition, String> changelogs;
+    private final Map<TopicPartition, String> changelogs;
     private final Set<TopicPartition> written;
-    private final @Nullable TaskOutput output;
+    private final TaskOutput output;
     private final CacheBudget budget;
     private final TaskFiles files;
     private final Map<TopicPartition, Long> positions = new ConcurrentHashMap<>();
@@ -68,50 +61,25 @@ public final class LocalTask implements TaskHost {
     /** Whether the files of the running task can be trusted after a crash. */
     private boolean keepsCheckpoint = true;
 
-    /** Whether the checkpoint was deleted for records that are processed again, and not written since. */
-    private boolean reprocessing;
-
-    /** Where the load of a global table has begun to skip records. The next start reads from there again. */
-    private final Map<TopicPartition, Long> skippedFrom = new HashMap<>();
-
     /** Whether the files have records that their changelog lacks. */
     private boolean isAhead;
 
     private boolean sending;
     private boolean loggedSinceCommit;
 
-    private LocalTask(
-            Instance app,
-            LocalState state,
-            TaskId id,
-            Subtopology part,
-            Map<TopicPartition, String> changelogs,
-            @Nullable TaskOutput output,
-            CacheBudget budget) {
+    /** It is closed at first. */
+    public LocalTask(Instance app, LocalState state, TaskId id, TaskOutput output, CacheBudget budget) {
         this.app = app;
         this.state = state;
         this.id = id;
-        this.part = part;
-        this.changelogs = Map.copyOf(changelogs);
         this.output = output;
         this.budget = budget;
-        written = part.global() ? Set.of() : Set.copyOf(app.ownChangelogs(id));
-        files = new TaskFiles(
-                app.settings(), state.directory(), part.global() ? StateDirectory.GLOBAL : id.toString(), part);
-    }
-
-    /** A task of a stream thread. It is closed at first. */
-    public static LocalTask of(Instance app, LocalState state, TaskId id, TaskOutput output, CacheBudget budget) {
-        Subtopology part = app.part(id);
-        Map<TopicPartition, String> changelogs = new HashMap<>();
-        part.changelogs().forEach((store, topic) -> changelogs.put(new TopicPartition(topic, id.partition()), store));
-        return new LocalTask(app, state, id, part, changelogs, output, budget);
-    }
-
-    /** The task of the global thread, given the store that each partition fills. It has no output and no cache. */
-    public static LocalTask global(Instance app, LocalState state, Map<TopicPartition, String> sources) {
-        return new LocalTask(
-                app, state, GLOBAL, Objects.requireNonNull(app.plan().global()), sources, null, new CacheBudget(0));
+        part = app.part(id);
+        changelogs = part.changelogs().entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        logged -> new TopicPartition(logged.getValue(), id.partition()), Map.Entry::getKey));
+        written = Set.copyOf(app.ownChangelogs(id));
+        files = new TaskFiles(app, state.directory(), id.toString(), part);
     }
 
     /** The sub-topology's number and the partition. */
@@ -139,14 +107,6 @@ public final class LocalTask implements TaskHost {
         return changelogs;
     }
 
-    /** The topic of a global store has got this partition. */
-    public void addSource(TopicPartition source, String store) {
-        Map<TopicPartition, String> more = new HashMap<>(changelogs);
-        more.put(source, store);
-        positions.put(source, 0L);
-        changelogs = Map.copyOf(more);
-    }
-
     /** Whether every store has a changelog. */
     public boolean restorable() {
         return files.restorable();
@@ -154,65 +114,14 @@ public final class LocalTask implements TaskHost {
 
     /** Opens the stores on the files that can be trusted. The task is then a standby. */
     public void open() {
-        files.deleteUntrusted();
-        if (part.global() && hasChangedATopic()) {
-            LOG.warn("The global stores are loaded anew, because one of them may have had another topic");
-            files.wipe();
-        }
-        try {
-            openStores();
-        } catch (StreamsException e) {
-            if (!Failures.causedBy(e, DamagedStoreException.class) || !restorable()) {
-                throw e;
-            }
-            LOG.warn("Task {} cannot open its state and restores it from the changelogs: {}", id, e.getMessage());
-            close();
-            wipe();
-            openStores();
-        }
-        Map<TopicPartition, Long> saved = files.checkpoint().read().orElse(Map.of());
-        changelogs.keySet().forEach(changelog -> positions.put(changelog, savedPosition(changelog, saved)));
-        if (!saved.isEmpty() && files.checkpoint().anyHasHeaders(part.stores().keySet())) {
-            // The values may have gained their headers just now.
-            files.checkpoint().write(saved, part.stores().keySet());
-        }
+        files.open(this::openStores, this::close);
+        positions.putAll(files.savedPositions(core(), changelogs));
         phase = Phase.STANDBY;
-    }
-
-    /** The checkpoint does not tell which store a topic has filled. */
-    private boolean hasChangedATopic() {
-        Set<String> before = topics(files.checkpoint().read().orElse(Map.of()));
-        Set<String> now = topics(changelogs);
-        return !now.containsAll(before) && !before.containsAll(now);
-    }
-
-    private static Set<String> topics(Map<TopicPartition, ?> byPartition) {
-        return byPartition.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
     }
 
     private void openStores() {
         core = new Task(id, part, app.plan().taskConfig(), this);
         core().openStores();
-    }
-
-    /** A custom store may keep the offset of its last change itself. */
-    @SuppressWarnings("deprecation") // Kafka deprecates the question because all stores are to manage their offsets.
-    private long savedPosition(TopicPartition changelog, Map<TopicPartition, Long> saved) {
-        StateStore store = storeOf(changelog);
-        if (!store.persistent()) {
-            return 0;
-        }
-        if (!store.managesOffsets()) {
-            return Math.max(
-                    saved.getOrDefault(changelog, 0L),
-                    core().transactions().lastNotedOffset(Objects.requireNonNull(changelogs.get(changelog))) + 1);
-        }
-        Long last = store.committedOffset(changelog);
-        return last == null ? 0 : Math.max(0, last + 1);
-    }
-
-    private StateStore storeOf(TopicPartition changelog) {
-        return Objects.requireNonNull(core().stores().get(changelogs.get(changelog)));
     }
 
     /** The next offset of a changelog that its store lacks. */
@@ -287,7 +196,7 @@ public final class LocalTask implements TaskHost {
 
     /** Starts the processors. Under exactly once, files that now receive uncommitted data lose their checkpoint. */
     public void start() {
-        if (app.settings().exactlyOnce() && !part.global()) {
+        if (app.settings().exactlyOnce()) {
             keepsCheckpoint = hasSafeFiles();
             if (keepsCheckpoint) {
                 checkpoint();
@@ -302,24 +211,13 @@ public final class LocalTask implements TaskHost {
         phase = Phase.RUNNING;
     }
 
-    /**
-     * Call it before the processor of a global store gets records. After a crash the files may hold some of them, and a
-     * processor that counts would count those twice. So they have no checkpoint until the next is written.
-     */
-    public void beforeReprocessing(String store) {
-        if (!reprocessing && app.plan().reprocesses(store)) {
-            reprocessing = true;
-            files.checkpoint().delete();
-        }
-    }
-
     private boolean hasSafeFiles() {
         if (!core().transactions().enabled()) {
             return false;
         }
         List<String> unsafe = core().transactions().storesWithUnsafeFiles();
         if (!unsafe.isEmpty()) {
-            LOG.warn(
+            LOG.info(
                     "Task {} is restored in full after a crash, because the stores {} are custom ones or have no changelog",
                     id,
                     unsafe);
@@ -360,20 +258,13 @@ public final class LocalTask implements TaskHost {
             core().transactions().end();
         }
         flushStores();
-        if (phase == Phase.RUNNING && !keepsCheckpoint) {
-            return;
-        }
-        Map<TopicPartition, Long> durable = new HashMap<>(positions);
-        durable.putAll(skippedFrom);
-        durable.keySet().removeIf(changelog -> !storeOf(changelog).persistent());
-        if (core().stores().values().stream().anyMatch(StateStore::persistent)) {
-            files.checkpoint().write(durable, part.stores().keySet());
-            reprocessing = false;
+        if (phase != Phase.RUNNING || keepsCheckpoint) {
+            files.save(core(), changelogs, positions);
         }
     }
 
     void flushStores() {
-        core().flushStores(lastOffsets());
+        core().flushStores(TaskFiles.lastOffsets(positions));
     }
 
     /**
@@ -382,16 +273,9 @@ public final class LocalTask implements TaskHost {
      */
     public void flushForeignStores() {
         if (core().hasForeignStores()) {
-            core().flushForeignStores(lastOffsets());
+            core().flushForeignStores(TaskFiles.lastOffsets(positions));
             core().flushCaches();
         }
-    }
-
-    private Map<TopicPartition, Long> lastOffsets() {
-        Map<TopicPartition, Long> last = new HashMap<>();
-        positions.forEach((changelog, next) -> last.put(changelog, skippedFrom.getOrDefault(changelog, next) - 1));
-        last.values().removeIf(offset -> offset < 0);
-        return last;
     }
 
     /** Deletes the files of a closed task. */
@@ -406,16 +290,6 @@ public final class LocalTask implements TaskHost {
     /** The changelog was reset or has lost records. Nobody here knows which, so {@link #wipe} keeps the files. */
     void foundAhead() {
         isAhead = true;
-    }
-
-    /** The deserializer has failed for a record of a global table that is being loaded, perhaps only for a while. */
-    void skippedWhileLoading(TopicPartition source) {
-        if (skippedFrom.putIfAbsent(source, position(source)) == null) {
-            LOG.warn(
-                    "The global store {} lacks rows of {} that could not be read. The next start tries them again",
-                    changelogs.get(source),
-                    source);
-        }
     }
 
     /** Closes processors and stores without a commit or a checkpoint. */
@@ -435,14 +309,14 @@ public final class LocalTask implements TaskHost {
         // A changelog record is sent in the name of its store.
         loggedSinceCommit =
                 loggedSinceCommit || record.topic().equals(part.changelogs().get(node));
-        if (output != null && sending) {
+        if (sending) {
             output.send(record, this, node, source);
         }
     }
 
     @Override
     public int partitionCount(String topic) {
-        return Objects.requireNonNull(output).partitionCount(topic);
+        return output.partitionCount(topic);
     }
 
     @Override

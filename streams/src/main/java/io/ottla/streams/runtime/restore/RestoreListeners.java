@@ -21,7 +21,8 @@ public final class RestoreListeners {
         standbys = listener;
     }
 
-    void tellRestore(String store, Consumer<StateRestoreListener> event) {
+    /** Calls the restore listener, if there is one. */
+    public void tellRestore(String store, Consumer<StateRestoreListener> event) {
         tell(restores, "restore", store, event);
     }
 

@@ -1,25 +1,40 @@
 package io.ottla.streams.runtime.restore;
 
+import io.ottla.streams.runtime.Failures;
+import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.Settings;
+import io.ottla.streams.store.DamagedStoreException;
+import io.ottla.streams.task.Task;
 import io.ottla.streams.topology.Subtopology;
 import java.io.File;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.errors.ProcessorStateException;
+import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.errors.TopologyException;
 import org.apache.kafka.streams.processor.StateStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The folder of one task. Decides which of its files can be trusted, and deletes the others. */
 final class TaskFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskFiles.class);
+
+    private final Instance app;
     private final Settings settings;
     private final StateDirectory directory;
     private final String folder;
     private final Subtopology part;
     private final Checkpoint checkpoint;
 
-    TaskFiles(Settings settings, StateDirectory directory, String folder, Subtopology part) {
-        this.settings = settings;
+    TaskFiles(Instance app, StateDirectory directory, String folder, Subtopology part) {
+        this.app = app;
+        settings = app.settings();
         this.directory = directory;
         this.folder = folder;
         this.part = part;
@@ -39,15 +54,86 @@ final class TaskFiles {
         return path;
     }
 
-    /** Call before the stores open. */
-    void deleteUntrusted() {
+    /** Opens the stores on the files that can be trusted. Damaged ones are closed and deleted, if changelogs can restore them. */
+    void open(Runnable openStores, Runnable closeStores) {
+        deleteUntrusted();
+        try {
+            openStores.run();
+        } catch (StreamsException e) {
+            if (!Failures.causedBy(e, DamagedStoreException.class) || !restorable()) {
+                throw e;
+            }
+            LOG.warn("Task {} cannot open its state and restores it from the changelogs: {}", folder, e.getMessage());
+            closeStores.run();
+            wipe();
+            openStores.run();
+        }
+    }
+
+    /** The next offset of each changelog that the open files lack, given the store that each one fills. */
+    Map<TopicPartition, Long> savedPositions(Task core, Map<TopicPartition, String> changelogs) {
+        Map<TopicPartition, Long> saved = checkpoint.read().orElse(Map.of());
+        if (!saved.isEmpty() && checkpoint.anyHasHeaders(part.stores().keySet())) {
+            // The values may have gained their headers just now.
+            checkpoint.write(saved, part.stores().keySet());
+        }
+        Map<TopicPartition, Long> positions = new HashMap<>();
+        changelogs.forEach((changelog, store) ->
+                positions.put(changelog, savedPosition(core, store, changelog, saved.getOrDefault(changelog, 0L))));
+        return positions;
+    }
+
+    /** A custom store may keep the offset of its last change itself. */
+    @SuppressWarnings("deprecation") // Kafka deprecates the question because all stores are to manage their offsets.
+    private static long savedPosition(Task core, String name, TopicPartition changelog, long saved) {
+        StateStore store = Objects.requireNonNull(core.stores().get(name));
+        if (!store.persistent()) {
+            return 0;
+        }
+        if (!store.managesOffsets()) {
+            return Math.max(saved, core.transactions().lastNotedOffset(name) + 1);
+        }
+        Long last = store.committedOffset(changelog);
+        return last == null ? 0 : Math.max(0, last + 1);
+    }
+
+    /** Writes the checkpoint of flushed stores, if any of them has files. */
+    void save(Task core, Map<TopicPartition, String> changelogs, Map<TopicPartition, Long> positions) {
+        Map<TopicPartition, Long> durable = new HashMap<>(positions);
+        durable.keySet()
+                .removeIf(changelog -> !Objects.requireNonNull(core.stores().get(changelogs.get(changelog)))
+                        .persistent());
+        if (core.stores().values().stream().anyMatch(StateStore::persistent)) {
+            checkpoint.write(durable, part.stores().keySet());
+        }
+    }
+
+    /** The offsets before these positions, as stores keep them. */
+    static Map<TopicPartition, Long> lastOffsets(Map<TopicPartition, Long> positions) {
+        Map<TopicPartition, Long> last = new HashMap<>();
+        positions.forEach((changelog, next) -> last.put(changelog, next - 1));
+        last.values().removeIf(offset -> offset < 0);
+        return last;
+    }
+
+    private void deleteUntrusted() {
         refuseUnreadableState();
         if (checkpoint.read().isEmpty() && (settings.exactlyOnce() || part.global() || checkpoint.exists())) {
             wipe();
-        } else if (directory.libraryRanSince(folder)) {
+        } else if (directory.libraryRanSince(folder) || mayLackDeletions()) {
             // While Kafka's library ran, the changelogs may have been reset or have lost deletions to compaction.
             wipeLoggedStores();
         }
+    }
+
+    private boolean mayLackDeletions() {
+        Optional<String> topic = new MissedDeletions(app.brokers(), settings.exactlyOnce())
+                .topicBehind(checkpoint.read().orElse(Map.of()), app.time().milliseconds() - checkpoint.writtenMs());
+        topic.ifPresent(name -> LOG.warn(
+                "Task {} is restored anew: its files are older than delete.retention.ms of {}, and may lack deletions",
+                folder,
+                name));
+        return topic.isPresent();
     }
 
     private void refuseUnreadableState() {

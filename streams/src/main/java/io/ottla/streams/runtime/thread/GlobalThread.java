@@ -8,9 +8,8 @@ import io.ottla.streams.runtime.Interval;
 import io.ottla.streams.runtime.Settings;
 import io.ottla.streams.runtime.TopicLookup;
 import io.ottla.streams.runtime.Worker;
-import io.ottla.streams.runtime.restore.ChangelogReader;
+import io.ottla.streams.runtime.restore.GlobalStores;
 import io.ottla.streams.runtime.restore.LocalState;
-import io.ottla.streams.runtime.restore.LocalTask;
 import io.ottla.streams.store.DamagedStoreException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,28 +21,44 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.errors.MissingSourceTopicException;
-import org.apache.kafka.streams.errors.TaskCorruptedException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Loads the global stores completely, then keeps them up to date. They stay open until {@link #release}, also after a failure. */
 final class GlobalThread extends Worker {
+    private static final Logger LOG = LoggerFactory.getLogger(GlobalThread.class);
+
     /** How soon a partition is found that was added to a topic. */
     private static final int NEW_PARTITIONS_MS = 5_000;
+
+    private record Load(long end, long records) {}
 
     private final Instance app;
     private final LocalState state;
     private final Supervisor supervisor;
     private final Consumer<byte[], byte[]> consumer;
     private final CompletableFuture<Boolean> loaded = new CompletableFuture<>();
+    private final Interval checkpoints;
+    private final Interval lookups;
+
+    /** The partitions that have not reached the end that they had at the start. */
+    private final Map<TopicPartition, Load> loads = new HashMap<>();
+
     private volatile boolean stopping;
-    private @Nullable LocalTask task;
+    private @Nullable GlobalStores stores;
+
+    /** Whether the files were deleted for a position outside its topic. */
+    private boolean reloads;
 
     /** Whether the files do not fit the topics, or cannot be read. */
     private boolean invalid;
@@ -53,6 +68,8 @@ final class GlobalThread extends Worker {
         this.app = app;
         this.state = state;
         this.supervisor = supervisor;
+        checkpoints = new Interval(app.time(), Settings.CHECKPOINT_MS);
+        lookups = new Interval(app.time(), NEW_PARTITIONS_MS);
         Map<String, Object> settings = ClientDefaults.consumer(app.config().getGlobalConsumerConfigs(app.clientId()));
         settings.putIfAbsent("metadata.max.age.ms", NEW_PARTITIONS_MS);
         consumer = app.clients().getGlobalConsumer(settings);
@@ -71,41 +88,43 @@ final class GlobalThread extends Worker {
         stopping = true;
     }
 
-    /** Its whole life is one step. */
     @Override
     public boolean step() {
         try {
-            Map<TopicPartition, String> sources = findSources();
             if (!stopping) {
-                follow(loadOrReload(sources));
+                advance();
+                return true;
+            }
+            if (stores != null) {
+                stores.checkpoint();
             }
         } catch (Throwable e) {
             // A join would go on with stores that no longer follow their topics.
             app.halt();
-            invalid = Failures.causedBy(
-                    e, InvalidOffsetException.class, TaskCorruptedException.class, DamagedStoreException.class);
+            invalid = Failures.causedBy(e, InvalidOffsetException.class, DamagedStoreException.class);
             try {
                 supervisor.failed(e, false, this::announceShutdown);
             } finally {
                 loaded.completeExceptionally(e);
             }
-        } finally {
-            loaded.complete(false);
         }
+        loaded.complete(false);
         return false;
     }
 
     /** Closes the stores and the consumer. Call when this thread and all stream threads have ended. */
     void release(boolean damaged) {
-        Utils.closeQuietly(() -> closeTask(invalid || damaged), "global stores");
+        Utils.closeQuietly(() -> closeStores(invalid || damaged), "global stores");
         Utils.closeQuietly(consumer, "global consumer");
     }
 
-    private void closeTask(boolean wipe) {
-        if (task != null) {
-            task.close();
+    private void closeStores(boolean wipe) {
+        GlobalStores open = stores;
+        stores = null;
+        if (open != null) {
+            open.close();
             if (wipe) {
-                task.wipe();
+                open.wipe();
             }
         }
     }
@@ -145,31 +164,102 @@ final class GlobalThread extends Worker {
         return sources;
     }
 
-    private LocalTask loadOrReload(Map<TopicPartition, String> sources) {
+    private void advance() {
         try {
-            return load(sources);
-        } catch (TaskCorruptedException e) {
-            // The checkpoint lay outside the topic.
-            closeTask(true);
-            return load(sources);
+            if (stores == null) {
+                open(findSources());
+            } else {
+                poll(stores);
+            }
+        } catch (InvalidOffsetException e) {
+            if (loaded.isDone() || reloads) {
+                throw e;
+            }
+            LOG.warn("The global stores are loaded anew, because their files do not fit: {}", e.getMessage());
+            reloads = true;
+            closeStores(true);
+        }
+        if (stores != null && loads.isEmpty() && !loaded.isDone()) {
+            stores.publish();
+            loaded.complete(true);
         }
     }
 
-    private LocalTask load(Map<TopicPartition, String> sources) {
-        LocalTask global = LocalTask.global(app, state, sources);
-        task = global;
-        global.open();
-        global.start();
-        ChangelogReader reader = new ChangelogReader(app, state.listeners(), consumer);
-        reader.restore(global, retrying(() -> consumer.endOffsets(sources.keySet())));
-        Interval checkpoints = new Interval(app.time(), Settings.CHECKPOINT_MS);
-        while (!stopping && !reader.finished(global)) {
-            reader.poll(Duration.ofMillis(app.settings().pollMs()));
-            if (checkpoints.due()) {
-                global.checkpoint();
-            }
+    private void open(Map<TopicPartition, String> sources) {
+        if (stopping) {
+            return;
         }
-        return global;
+        Map<TopicPartition, Long> ends = retrying(() -> consumer.endOffsets(sources.keySet()));
+        GlobalStores global = new GlobalStores(app, state, sources);
+        stores = global;
+        global.open();
+        loads.clear();
+        consumer.assign(sources.keySet());
+        ends.forEach((source, end) -> {
+            long from = global.position(source);
+            if (from > end) {
+                throw new OffsetOutOfRangeException(
+                        "They reach offset " + from + " of " + source + ", which ends at " + end, Map.of(source, from));
+            }
+            if (from == 0) {
+                consumer.seekToBeginning(Set.of(source));
+            } else {
+                consumer.seek(source, from);
+            }
+            loads.put(source, new Load(end, 0));
+            String store = global.storeOf(source);
+            state.listeners().tellRestore(store, to -> to.onRestoreStart(source, store, from, end));
+            finishAtEnd(global, source);
+        });
+    }
+
+    private void poll(GlobalStores global) {
+        ConsumerRecords<byte[], byte[]> fetched =
+                consumer.poll(Duration.ofMillis(app.settings().pollMs()));
+        for (TopicPartition source : fetched.partitions()) {
+            List<ConsumerRecord<byte[], byte[]>> records = fetched.records(source);
+            global.process(source, records.subList(load(global, source, records), records.size()));
+        }
+        for (TopicPartition source : List.copyOf(loads.keySet())) {
+            try {
+                // The consumer also passes transaction markers and aborted records.
+                global.passTo(source, consumer.position(source, Duration.ZERO));
+            } catch (TimeoutException unknownYet) {
+                continue;
+            }
+            finishAtEnd(global, source);
+        }
+        if (lookups.due()) {
+            followNewPartitions(global);
+        }
+        if (checkpoints.due()) {
+            global.checkpoint();
+        }
+    }
+
+    /** Loads those of the records that were there at the start, and returns their number. */
+    private int load(GlobalStores global, TopicPartition source, List<ConsumerRecord<byte[], byte[]>> fetched) {
+        Load load = loads.getOrDefault(source, new Load(0, 0));
+        var old = fetched.stream()
+                .takeWhile(record -> record.offset() < load.end())
+                .toList();
+        if (!old.isEmpty()) {
+            global.load(source, old);
+            loads.put(source, new Load(load.end(), load.records() + old.size()));
+            String store = global.storeOf(source);
+            long last = old.get(old.size() - 1).offset();
+            state.listeners().tellRestore(store, to -> to.onBatchRestored(source, store, last, old.size()));
+        }
+        return old.size();
+    }
+
+    private void finishAtEnd(GlobalStores global, TopicPartition source) {
+        Load load = Objects.requireNonNull(loads.get(source));
+        if (global.position(source) >= load.end()) {
+            loads.remove(source);
+            String store = global.storeOf(source);
+            state.listeners().tellRestore(store, to -> to.onRestoreEnd(source, store, load.records()));
+        }
     }
 
     private <T> T retrying(Supplier<T> call) {
@@ -186,54 +276,21 @@ final class GlobalThread extends Worker {
     }
 
     /** The consumer answers from the metadata that it has. */
-    private void followNewPartitions(LocalTask global) {
+    private void followNewPartitions(GlobalStores global) {
         Map<TopicPartition, String> added = new HashMap<>();
         try {
-            global.part()
+            Objects.requireNonNull(app.plan().global())
                     .changelogs()
                     .forEach((store, topic) -> consumer.partitionsFor(topic, Duration.ZERO)
                             .forEach(partition -> added.put(new TopicPartition(topic, partition.partition()), store)));
         } catch (TimeoutException unknownNow) {
             return;
         }
-        added.keySet().removeAll(global.changelogs().keySet());
+        added.keySet().removeAll(global.partitions());
         if (!added.isEmpty()) {
-            added.forEach(global::addSource);
-            consumer.assign(global.changelogs().keySet());
+            added.forEach(global::addPartition);
+            consumer.assign(global.partitions());
             consumer.seekToBeginning(added.keySet());
         }
-    }
-
-    private void follow(LocalTask global) {
-        consumer.assign(global.changelogs().keySet());
-        for (TopicPartition source : global.changelogs().keySet()) {
-            if (global.position(source) == 0) {
-                consumer.seekToBeginning(Set.of(source));
-            } else {
-                consumer.seek(source, global.position(source));
-            }
-        }
-        state.publishGlobalStores(global.core().stores());
-        loaded.complete(!stopping);
-        Interval checkpoints = new Interval(app.time(), Settings.CHECKPOINT_MS);
-        Interval lookups = new Interval(app.time(), NEW_PARTITIONS_MS);
-        while (!stopping) {
-            if (lookups.due()) {
-                followNewPartitions(global);
-            }
-            for (ConsumerRecord<byte[], byte[]> record :
-                    consumer.poll(Duration.ofMillis(app.settings().pollMs()))) {
-                TopicPartition source = new TopicPartition(record.topic(), record.partition());
-                global.beforeReprocessing(
-                        Objects.requireNonNull(global.changelogs().get(source)));
-                global.core().add(source, List.of(record));
-                global.core().process();
-                global.setPosition(source, record.offset() + 1);
-            }
-            if (checkpoints.due()) {
-                global.checkpoint();
-            }
-        }
-        global.checkpoint();
     }
 }

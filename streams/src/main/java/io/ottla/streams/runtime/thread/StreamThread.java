@@ -10,8 +10,8 @@ import io.ottla.streams.runtime.Worker;
 import io.ottla.streams.runtime.group.Answer;
 import io.ottla.streams.runtime.group.Membership;
 import io.ottla.streams.runtime.group.ProtocolChoice;
+import io.ottla.streams.runtime.restore.GlobalStores;
 import io.ottla.streams.runtime.restore.LocalState;
-import io.ottla.streams.runtime.restore.LocalTask;
 import io.ottla.streams.runtime.restore.RestoreThread;
 import io.ottla.streams.store.CacheBudget;
 import io.ottla.streams.task.Origin;
@@ -423,7 +423,7 @@ final class StreamThread extends Worker {
     /** The tasks to restore anew. Throws the error if a damaged store cannot be restored. */
     private Set<TaskId> corruptTasks(RuntimeException error) {
         Optional<TaskId> damaged = Failures.damagedTask(error);
-        if (damaged.equals(Optional.of(LocalTask.GLOBAL))) {
+        if (damaged.equals(Optional.of(GlobalStores.ID))) {
             supervisor.globalStateDamaged();
         }
         if (damaged.isPresent() && !tasks.canRestore(damaged.get())) {

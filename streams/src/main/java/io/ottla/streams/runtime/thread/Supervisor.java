@@ -311,8 +311,9 @@ public final class Supervisor {
         remember(error);
         LOG.error("{} failed: {}", Thread.currentThread().getName(), error.getMessage(), error);
         boolean replaced = false;
+        boolean allStop = error instanceof Membership.ApplicationShutdown;
         try {
-            if (error instanceof Membership.ApplicationShutdown) {
+            if (allStop) {
                 return;
             }
             switch (handler.handle(
@@ -320,14 +321,22 @@ public final class Supervisor {
                             ? error
                             : new StreamsException(error))) {
                 case REPLACE_THREAD -> replaced = replaceable && addThread().isPresent();
-                case SHUTDOWN_APPLICATION -> announceShutdown.run();
+                case SHUTDOWN_APPLICATION -> {
+                    allStop = true;
+                    announceShutdown.run();
+                }
                 case SHUTDOWN_CLIENT -> {}
             }
         } finally {
             if (replaced) {
                 restarts.incrementAndGet();
             } else {
-                shutDown(KafkaStreams.State.PENDING_ERROR, KafkaStreams.State.ERROR, null);
+                // On Kafka's brokers the request to stop lasts until the streams group is empty, so static members
+                // leave too.
+                shutDown(
+                        KafkaStreams.State.PENDING_ERROR,
+                        KafkaStreams.State.ERROR,
+                        allStop && app.streamsGroup() ? GroupMembershipOperation.LEAVE_GROUP : null);
             }
         }
     }

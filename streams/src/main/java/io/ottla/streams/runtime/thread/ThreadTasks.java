@@ -139,7 +139,7 @@ final class ThreadTasks implements MemberTasks {
     /** The open task. None while another thread of the instance has it. */
     private Stream<LocalTask> acquire(TaskId id) {
         if (!state.isLocked(id)) {
-            LocalTask task = LocalTask.of(app, state, id, output, budget);
+            LocalTask task = new LocalTask(app, state, id, output, budget);
             if (state.lock(task)) {
                 open.put(id, task);
                 task.open();

@@ -1,0 +1,67 @@
+package io.ottla.streams.task;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The stream times of a task's windowed aggregations. They are committed with the offsets, so that a restart opens no closed window.
+ * The task's own time cannot stand in for them, because an operator sees only some of its records.
+ */
+public final class OperatorTimes {
+    /** No store's name begins with it. */
+    private static final String PREFIX = "@";
+
+    /** More would take too much of the 4 KiB that brokers allow for an offset's metadata by default. */
+    private static final int MAX_ENTRIES = 48;
+
+    /** The largest timestamp that one operator has seen, or -1. */
+    public static final class Time {
+        private long ms = -1;
+        private boolean used;
+
+        /** Takes a record's timestamp, and returns the stream time. */
+        public long advance(long timestamp) {
+            ms = Math.max(ms, timestamp);
+            return ms;
+        }
+    }
+
+    private final Map<String, Time> times = new TreeMap<>();
+
+    /** The time of a node that writes this store. A version that renames either begins anew. */
+    public Time of(String node, String store) {
+        Time time = named(PREFIX + Integer.toHexString((node + " " + store).hashCode()));
+        time.used = true;
+        return time;
+    }
+
+    private Time named(String name) {
+        return times.computeIfAbsent(name, unused -> new Time());
+    }
+
+    /** Takes its own entries out of a commit's progress. */
+    void takeFrom(Map<String, Long> progress) {
+        progress.forEach((name, ms) -> {
+            if (name.startsWith(PREFIX)) {
+                named(name).advance(ms);
+            }
+        });
+        progress.keySet().removeAll(times.keySet());
+    }
+
+    /** The progress to commit. */
+    Map<String, Long> addedTo(Map<String, Long> progress) {
+        Map<String, Long> all = new HashMap<>(progress);
+        times.forEach((name, time) -> {
+            if (time.used && time.ms >= 0 && all.size() < MAX_ENTRIES) {
+                all.put(name, time.ms);
+            }
+        });
+        return all;
+    }
+
+    void clear() {
+        times.clear();
+    }
+}
