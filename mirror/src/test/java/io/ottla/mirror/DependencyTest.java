@@ -25,7 +25,7 @@ class DependencyTest {
     static final ArchRule decisionsArePure = noClasses()
             .that()
             .haveNameMatching(
-                    ".*[.](AclScope|HeldOffsets|LinkStalls|GroupOffsets|PromoteRule|SourceTail|MirrorStatus|TopicRules|OffsetHistory|Backlog|ProgressLedger|TransactionCutter|TransactionBudget|LostTail)([$].*)?")
+                    ".*[.](AclScope|HeldOffsets|LinkStalls|GroupOffsets|PromoteRule|MirrorStatus|TopicRules|OffsetHistory|Backlog|ProgressLedger|TransactionCutter|TransactionBudget|LostTail)([$].*)?")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("akka..", "java.nio.file..", "java.net..", "java.util.concurrent..")

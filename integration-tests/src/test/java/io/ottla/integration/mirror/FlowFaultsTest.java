@@ -69,6 +69,63 @@ class FlowFaultsTest {
         }
     }
 
+    @Test
+    void aCopyThatHasStoodStillForLongerThanDeletionsLastStopsUntilItIsMadeAnew() {
+        Map<String, String> compacted = Map.of(
+                "cleanup.policy",
+                "compact",
+                "delete.retention.ms",
+                "1",
+                "max.compaction.lag.ms",
+                "1",
+                "segment.ms",
+                "100");
+        List.of("stale", "stale-quiet").forEach(topic -> create(EAST, topic, compacted));
+        put("stale", "deleted", "old");
+        try (var transaction = EAST.clients.producer("test", Map.of("transactional.id", "stale"))) {
+            transaction.initTransactions();
+            transaction.beginTransaction();
+            transaction.send(new ProducerRecord<>("stale-quiet", new byte[1], "first".getBytes(UTF_8)));
+            transaction.commitTransaction();
+        }
+        try (RunningFlow flow = new RunningFlow("stale", EAST, WEST)) {
+            awaitValues(WEST, "stale.stale", "old");
+            awaitValues(WEST, "stale.stale-quiet", "first");
+            flow.awaitCaughtUp();
+        }
+        put("stale", "deleted", null);
+        soon(() -> {
+            put("stale", "kept", "new");
+            assertThat(RunningFlow.records(EAST, "stale", "read_committed"))
+                    .allMatch(record -> record.value() != null && record.offset() > 1);
+        });
+        EAST.configure("stale-quiet", "delete.retention.ms", "1000");
+        // Its age is no reason to stop a copy that only a marker parts from a young record.
+        try (var producer = EAST.clients.producer("test", Map.of())) {
+            result(producer.send(new ProducerRecord<>(
+                    "stale-quiet", 0, System.currentTimeMillis() + 600_000, new byte[2], "second".getBytes(UTF_8))));
+        }
+
+        try (RunningFlow flow = new RunningFlow("stale", EAST, WEST)) {
+            flow.awaitStall("partition stale-0", "delete.retention.ms");
+            awaitValues(WEST, "stale.stale-quiet", "first", "second");
+            awaitValues(WEST, "stale.stale", "old");
+        }
+        result(WEST.admin.deleteTopics(List.of("stale.stale")).all());
+        try (RunningFlow flow = new RunningFlow("stale", EAST, WEST)) {
+            flow.awaitProblem("offsets of stale-0", "target topic was recreated");
+            soon(() -> assertThat(RunningFlow.values(WEST, "stale.stale", "read_committed"))
+                    .containsOnly("new"));
+        }
+    }
+
+    private static void put(String topic, String key, String value) {
+        try (var producer = EAST.clients.producer("test", Map.of())) {
+            result(producer.send(
+                    new ProducerRecord<>(topic, key.getBytes(UTF_8), value == null ? null : value.getBytes(UTF_8))));
+        }
+    }
+
     /** Fails as a converter does whose registry is down. */
     public static final class CutOffConverter extends StringConverter {
         @Override

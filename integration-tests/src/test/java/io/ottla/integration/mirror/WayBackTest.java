@@ -110,7 +110,7 @@ class WayBackTest {
 
         WEST.commit("further", 2);
 
-        WEST.awaitLink("further", "/warnings/groups ahead", "further are higher here");
+        WEST.awaitLink("further", "/warnings/groups ahead in further", "further are higher here");
 
         try (var moved = WEST.clients.consumer("test", Map.of("group.id", "further"))) {
             moved.subscribe(List.of("further"));
@@ -341,13 +341,17 @@ class WayBackTest {
     }
 
     @Test
-    void abortedRecordsAndCopiesAtTheSourceAreNoLoss() {
+    void abortedRecordsAreNoLossButARecordThatRepeatsAnotherIs() {
         promoteAndUnfreeze("echo");
         try (var producer = EAST.begin("echo", "aborted")) {
             assertThat(WEST.attempt("echo", "promote").path("error_message").asText())
                     .contains("open transaction");
             producer.abortTransaction();
         }
+        soon(() -> assertThat(WEST.act("echo", "promote")).isEqualTo("writable"));
+        WEST.awaitRounds("echo", EAST);
+        assertThat(WEST.get(LINKS + "/echo").path("problems")).isEmpty();
+
         var record = new ProducerRecord<>("echo", 0, System.currentTimeMillis(), new byte[1], new byte[2]);
         for (Side side : List.of(WEST, EAST)) {
             try (var producer = side.clients.producer("test", Map.of())) {
@@ -355,9 +359,39 @@ class WayBackTest {
             }
         }
 
-        soon(() -> assertThat(WEST.act("echo", "promote")).isEqualTo("writable"));
-        WEST.awaitRounds("echo", EAST);
-        assertThat(WEST.get(LINKS + "/echo").path("problems")).isEmpty();
+        WEST.awaitLink("echo", "/problems/left behind echo", "taken 1 offsets");
+    }
+
+    @Test
+    void aTopicThatTheSourceGetsAfterTheLastPromoteIsLeftBehind() {
+        WEST.mirror("daily", EAST, Map.of("topics", "daily.*"));
+        onAll(WEST, "daily", "promote");
+        WEST.awaitStatus("daily", "/state", "WRITABLE");
+        EAST.create("daily-empty");
+        EAST.create("daily-2", "a", "b");
+
+        WEST.awaitLink("daily", "/problems/left behind daily-2", "taken 2 offsets");
+        assertThat(WEST.send("DELETE", LINKS + "/daily", "").body())
+                .contains("daily-2: the source has taken 2 offsets")
+                .doesNotContain("daily-empty");
+        assertThat(onAll(WEST, "daily", "promote").toString()).contains("the topic is new");
+
+        onAll(WEST, "daily", "resume");
+        WEST.awaitRecords("daily-2", "0:a", "1:b");
+    }
+
+    @Test
+    void aLinkThatWouldMirrorNothingIsNotCreated() {
+        EAST.create("taken", "a");
+        WEST.create("taken", "other");
+        EAST.create("wide", "a");
+
+        assertThat(WEST.tryLink("taken", EAST, "", Map.of()).body())
+                .contains("mirror nothing", "already has the topic");
+        assertThat(WEST.tryLink("wide", EAST, "", Map.of("replication.factor", "9"))
+                        .body())
+                .contains("mirror nothing");
+        assertThat(WEST.get(LINKS).path("data")).isEmpty();
     }
 
     @Test
@@ -431,7 +465,7 @@ class WayBackTest {
 
         WEST.commit("again", 1);
 
-        WEST.awaitLink("again", "/warnings/groups behind", "again were lowered here");
+        WEST.awaitLink("again", "/warnings/groups behind in again", "again were lowered here");
         WEST.awaitRounds("again", EAST);
         assertThat(WEST.committed("again")).containsValue(1L);
     }

@@ -95,6 +95,11 @@ final class ProgressLog implements TopicState.Builder, AutoCloseable {
         return Collections.unmodifiableMap(values);
     }
 
+    /** When the latest record of a key was written. */
+    long storedMs(String key) {
+        return requireNonNull(origins.get(key)).timestampMs();
+    }
+
     /** The notes by slot, after all transactions that have written one. */
     Map<Integer, ProgressNote> notes() {
         // An admin client leaves out a partition with an open transaction. A consumer waits for it, but would wait for

@@ -42,7 +42,8 @@ final class StartOffsets {
         Set<TopicPartition> partitions = plan.topicIds().keySet();
         var starts = source.offsets(partitions, OffsetSpec.earliest());
         var ends = source.offsets(partitions, OffsetSpec.latest());
-        try (CopyTails tails = new CopyTails(plan, source, target, transactional, stored)) {
+        try (CopyTails tails = new CopyTails(plan, source, target, transactional, stored);
+                MissedDeletions deletions = new MissedDeletions(source)) {
             for (TopicPartition partition : partitions) {
                 try {
                     long start = result(requireNonNull(starts.get(partition)));
@@ -50,6 +51,7 @@ final class StartOffsets {
                     PartitionProgress progress = stored.get(partition);
                     if (progress != null) {
                         resume(partition, progress, tails, start, end);
+                        requireDeletions(partition, progress, deletions, end);
                     } else if (!plan.stopped().contains(partition)) {
                         begin(partition, start, end);
                     }
@@ -129,6 +131,24 @@ final class StartOffsets {
             written.put(
                     partition,
                     copyEnd < progress.copy().next() ? new CopyEnd(progress.copyOffset(), false) : progress.copy());
+        }
+    }
+
+    /** A partition that must not go on stores no progress, because that would make it look recent. */
+    private void requireDeletions(
+            TopicPartition partition, PartitionProgress stored, MissedDeletions deletions, long end) {
+        long from = requireNonNull(offsets.get(partition)).offset();
+        if (!stored.isOfCopy(plan.ids(partition)) || from != stored.offset() + 1) {
+            return;
+        }
+        try {
+            deletions.require(
+                    partition, from, end, plan.log().storedMs(flow.rules().progressKey(partition)));
+        } catch (KafkaException e) {
+            offsets.remove(partition);
+            written.remove(partition);
+            unstored.remove(partition);
+            throw e;
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +31,16 @@ final class PromotedTopics {
     /** Compares the topics with their sources, and adds what it finds by subject. */
     void review(Link link, Collection<MirrorTopic> topics, Map<String, String> problems, Map<String, String> warnings) {
         if (watch == null) {
-            watch = new SourceWatch(clients.target(), clients.all(), clients.timeout());
+            watch = new SourceWatch(clients.target(), clients.timeout());
         }
         List<MirrorTopic> promoted = SourceWatch.promoted(link, topics);
         LeftBehind found =
                 watch.compare(link, promoted, () -> clients.source(link).watched(link.sourceId()), BUDGET);
         Map<String, String> earlier = Notes.PROBLEM.read(link);
-        offsets.keySet().retainAll(Set.copyOf(MirrorTopic.namesOf(promoted)));
-        for (String topic : MirrorTopic.namesOf(promoted)) {
+        Set<String> watched = new TreeSet<>(MirrorTopic.namesOf(promoted));
+        watched.addAll(found.unmirrored());
+        offsets.keySet().retainAll(watched);
+        for (String topic : watched) {
             String subject = LeftBehind.SUBJECT + topic;
             if (found.offsets().containsKey(topic)) {
                 offsets.put(topic, found.offsets().get(topic));

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -46,6 +47,11 @@ class StagedMigrationIT {
         for (String topic : List.of(ORDERS.topic(), INVOICES)) {
             JavaClients.createTopic(kafka, topic, 1, Map.of());
             JavaClients.produce(kafka, topic, 0, 10);
+        }
+        try (Admin admin = JavaClients.admin(kafka)) {
+            // The group never reads this partition.
+            JavaClients.get(admin.createPartitions(Map.of(ORDERS.topic(), NewPartitions.increaseTo(2)))
+                    .all());
         }
         commit(kafka, 4);
         page.follow("2. Start");

@@ -153,8 +153,8 @@ final class FailoverReport {
                                 ofTopic.equals(MirrorTopic.RECREATED)
                                         ? "its source was recreated, so it has no record of the new topic"
                                         : stopped(topic.name()),
-                                problems.getOrDefault(OffsetWarnings.AHEAD, ""),
-                                problems.getOrDefault(OffsetWarnings.BEHIND, ""),
+                                problems.getOrDefault(OffsetWarnings.AHEAD + topic.name(), ""),
+                                problems.getOrDefault(OffsetWarnings.BEHIND + topic.name(), ""),
                                 problems.getOrDefault(GroupSync.REFUSED + topic.name(), ""),
                                 problems.getOrDefault(GroupSync.SUBJECT, ""),
                                 problems.getOrDefault(OffsetWarnings.EARLY, ""),

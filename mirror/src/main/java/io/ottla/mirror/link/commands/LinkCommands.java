@@ -63,9 +63,16 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
                         + " from this cluster: promote the topic there first, or name it in topics.exclude");
             }
             var plan = topics.plan(selected);
+            refuseIfNothingIsMirrored(link, selected, topics, source);
             store(link, id, dryRun);
             if (!dryRun) {
                 topics.create(plan);
+                try {
+                    refuseIfNothingIsMirrored(link, selected, topics, source);
+                } catch (InvalidRequestException e) {
+                    delete(name, true, true);
+                    throw e;
+                }
                 topics.noteBegun();
             }
             return selected.stream()
@@ -73,6 +80,19 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
                             ? TopicResult.refusal(topic, topics.problems().getOrDefault(topic, ""))
                             : TopicResult.done(topic, "mirroring"))
                     .toList();
+        }
+    }
+
+    /** A link for the way back is refused for all its topics too, but it can reverse those that its source has copied from here. */
+    private void refuseIfNothingIsMirrored(Link link, List<String> selected, TopicSync topics, LinkAdmin source) {
+        if (!selected.isEmpty()
+                && topics.problems().keySet().containsAll(selected)
+                && source.copiesOf(target, selected).isEmpty()) {
+            throw new InvalidRequestException("link " + link.name()
+                    + " is not created, because it would mirror nothing. "
+                    + GroupSync.named(selected.stream()
+                            .map(topic -> topic + ": " + topics.problems().get(topic))
+                            .toList()));
         }
     }
 
@@ -127,7 +147,7 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
             List<MirrorTopic> promoted = SourceWatch.promoted(
                     link, target.mirrors(target.topicsOf(name)).values());
             LeftBehind found = leftBehind(link, promoted);
-            List<String> obstacles = MirrorTopic.namesOf(promoted).stream()
+            List<String> obstacles = Stream.concat(MirrorTopic.namesOf(promoted).stream(), found.unmirrored().stream())
                     .flatMap(topic -> found.obstacle(topic).map(text -> topic + ": " + text).stream())
                     .toList();
             if (!obstacles.isEmpty()) {
@@ -160,7 +180,7 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
     }
 
     SourceWatch watch() {
-        return new SourceWatch(target, node.clients(), LinkPart.timeout(node));
+        return new SourceWatch(target, LinkPart.timeout(node));
     }
 
     /** Mirrors one topic, whatever the link's patterns select. */

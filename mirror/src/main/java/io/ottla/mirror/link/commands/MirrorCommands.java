@@ -153,6 +153,9 @@ final class MirrorCommands {
     /** Answers for the writable topics whose source has more. A pattern names no others. */
     private void reviewFormer(boolean acceptLoss) {
         LeftBehind found = links.leftBehind(link, former);
+        if (all && !acceptLoss) {
+            found.unmirrored().forEach(name -> refuse(name, found.problem(name).orElseThrow()));
+        }
         for (MirrorTopic topic : former) {
             String name = topic.name();
             boolean named = mirrors.remove(name) != null;
@@ -219,15 +222,15 @@ final class MirrorCommands {
                         .anyMatch(topic -> topic.isLinked() && !mirrors.containsKey(topic.name()));
         Map<String, String> problems = Notes.PROBLEM.read(link);
         Map<String, String> warnings = Notes.WARNING.read(link);
-        String concerns = Stream.of(
-                        GroupSync.SUBJECT,
-                        OffsetWarnings.EARLY,
-                        OffsetWarnings.AHEAD,
-                        OffsetWarnings.BEHIND,
-                        all ? HiddenTopics.SUBJECT : "")
-                .flatMap(subject -> Stream.ofNullable(warnings.get(subject)))
-                .collect(Collectors.joining("; "));
         for (String name : mirrors.keySet()) {
+            String concerns = Stream.of(
+                            GroupSync.SUBJECT,
+                            OffsetWarnings.EARLY,
+                            OffsetWarnings.AHEAD + name,
+                            OffsetWarnings.BEHIND + name,
+                            all ? HiddenTopics.SUBJECT : "")
+                    .flatMap(subject -> Stream.ofNullable(warnings.get(subject)))
+                    .collect(Collectors.joining("; "));
             String obstacles = Stream.of("acls", GroupSync.SUBJECT, skipGroups ? "" : GroupSync.REFUSED + name)
                     .flatMap(subject -> Stream.ofNullable(problems.get(subject)))
                     .collect(Collectors.joining("; "));

@@ -23,8 +23,8 @@ final class GroupCommits {
     private final Map<TopicPartition, Long> ends;
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> changes = new HashMap<>();
     private final Map<String, Set<TopicPartition>> refused = new TreeMap<>();
-    private final Set<String> ahead = new TreeSet<>();
-    private final Set<String> behind = new TreeSet<>();
+    private final Map<String, Set<String>> ahead = new TreeMap<>();
+    private final Map<String, Set<String>> behind = new TreeMap<>();
     private final Map<String, KafkaException> failures = new TreeMap<>();
 
     /** {@code current} has the groups' offsets here, and {@code ends} those of the mirrors. */
@@ -46,9 +46,11 @@ final class GroupCommits {
                     return;
                 }
                 if (own.offset() > offset.offset()) {
-                    ahead.add(group);
+                    ahead.computeIfAbsent(partition.topic(), topic -> new TreeSet<>())
+                            .add(group);
                 } else if (own.offset() < Math.min(offset.offset(), ends.getOrDefault(partition, 0L))) {
-                    behind.add(group);
+                    behind.computeIfAbsent(partition.topic(), topic -> new TreeSet<>())
+                            .add(group);
                 }
             });
         });
@@ -71,13 +73,13 @@ final class GroupCommits {
         return same;
     }
 
-    /** The groups that keep a higher offset here than they have at the source. */
-    Set<String> ahead() {
+    /** By topic, the groups that keep a higher offset here than they have at the source. */
+    Map<String, Set<String>> ahead() {
         return ahead;
     }
 
-    /** The groups that keep a lower offset here than the link has copied. */
-    Set<String> behind() {
+    /** By topic, the groups that keep a lower offset here than the link has copied. */
+    Map<String, Set<String>> behind() {
         return behind;
     }
 

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -287,16 +286,16 @@ public final class GroupSync {
     }
 
     /** A group that has moved here is meant to get ahead of its source. */
-    private Set<String> withoutMembers(Set<String> groups) {
-        Set<String> resting = new TreeSet<>(groups);
-        if (!groups.isEmpty()) {
+    private Map<String, Set<String>> withoutMembers(Map<String, Set<String>> byTopic) {
+        if (!byTopic.isEmpty()) {
             result(target.admin().listGroups().valid()).stream()
                     .filter(group -> group.groupState()
                             .filter(state -> state != GroupState.EMPTY)
                             .isPresent())
-                    .forEach(group -> resting.remove(group.groupId()));
+                    .forEach(group -> byTopic.values().forEach(groups -> groups.remove(group.groupId())));
+            byTopic.values().removeIf(Set::isEmpty);
         }
-        return resting;
+        return byTopic;
     }
 
     /**

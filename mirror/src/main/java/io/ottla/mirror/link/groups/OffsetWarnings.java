@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
@@ -17,11 +18,11 @@ public final class OffsetWarnings {
     /** The subject of the warning about groups that have not read up to the start of a mirror. */
     public static final String EARLY = "unread records";
 
-    /** The subject of the warning about groups whose offsets the link does not lower. */
-    public static final String AHEAD = "groups ahead";
+    /** With a topic, the subject of the warning about groups whose offsets the link does not lower. */
+    public static final String AHEAD = "groups ahead in ";
 
-    /** The subject of the warning about groups that were reset here. */
-    public static final String BEHIND = "groups behind";
+    /** With a topic, the subject of the warning about groups that were reset here. */
+    public static final String BEHIND = "groups behind in ";
 
     private static final String NO_GROUPS =
             "no offsets are copied, because the source shows no groups: allow DESCRIBE on"
@@ -37,8 +38,8 @@ public final class OffsetWarnings {
     private Set<String> unstarted = Set.of();
     private List<TopicPartition> passed = List.of();
     private Set<String> raised = Set.of();
-    private Set<String> ahead = Set.of();
-    private Set<String> behind = Set.of();
+    private Map<String, Set<String>> ahead = Map.of();
+    private Map<String, Set<String>> behind = Map.of();
     private boolean groupsHidden;
     private boolean sharesUnserved;
 
@@ -78,13 +79,13 @@ public final class OffsetWarnings {
         raised = groups;
     }
 
-    /** The groups that keep a higher offset here than they have at the source. */
-    void ahead(Set<String> groups) {
+    /** By topic, the groups that keep a higher offset here than they have at the source. */
+    void ahead(Map<String, Set<String>> groups) {
         ahead = groups;
     }
 
-    /** The groups that keep a lower offset here than the link has copied. */
-    void behind(Set<String> groups) {
+    /** By topic, the groups that keep a lower offset here than the link has copied. */
+    void behind(Map<String, Set<String>> groups) {
         behind = groups;
     }
 
@@ -130,17 +131,19 @@ public final class OffsetWarnings {
                     "after a move, " + GroupSync.named(raised)
                             + " will skip the unread records before the mirrors' start");
         }
-        if (!ahead.isEmpty() && !linked.isEmpty()) {
-            warnings.put(
-                    AHEAD,
-                    "the offsets of " + GroupSync.named(ahead)
-                            + " are higher here than at the source, and stay; reset them here unless they have read here");
-        }
-        if (!behind.isEmpty() && !linked.isEmpty()) {
-            warnings.put(
-                    BEHIND,
-                    "the offsets of " + GroupSync.named(behind)
-                            + " were lowered here, and stay until they move at the source, so records are read again");
+        for (String topic : linked) {
+            Optional.ofNullable(ahead.get(topic))
+                    .ifPresent(
+                            groups -> warnings.put(
+                                    AHEAD + topic,
+                                    "the offsets of " + GroupSync.named(groups)
+                                            + " are higher here than at the source, and stay; reset them here unless they have read here"));
+            Optional.ofNullable(behind.get(topic))
+                    .ifPresent(
+                            groups -> warnings.put(
+                                    BEHIND + topic,
+                                    "the offsets of " + GroupSync.named(groups)
+                                            + " were lowered here, and stay until they move at the source, so records are read again"));
         }
         return warnings;
     }

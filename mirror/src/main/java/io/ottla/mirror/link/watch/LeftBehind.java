@@ -17,13 +17,15 @@ import org.apache.kafka.common.TopicPartition;
  * @param unfinished the topics whose comparison waits for a transaction, or needs more time
  * @param unknown why a topic could not be compared
  * @param recreated the topics whose source is another topic by now
+ * @param unmirrored the selected topics with records that the source has got since the last promote
  */
 public record LeftBehind(
         Map<String, Long> offsets,
         Map<TopicPartition, Long> ends,
         Set<String> unfinished,
         Map<String, String> unknown,
-        Set<String> recreated) {
+        Set<String> recreated,
+        Set<String> unmirrored) {
     /** With a topic, the subject of the problem. */
     public static final String SUBJECT = "left behind ";
 
@@ -31,7 +33,8 @@ public record LeftBehind(
     public static final String UNKNOWN = "promoted topics";
 
     static LeftBehind nothing() {
-        return new LeftBehind(new TreeMap<>(), new HashMap<>(), new TreeSet<>(), new TreeMap<>(), new TreeSet<>());
+        return new LeftBehind(
+                new TreeMap<>(), new HashMap<>(), new TreeSet<>(), new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
     }
 
     /** Whether the comparison of the topic has ended. */
@@ -49,8 +52,11 @@ public record LeftBehind(
     /** The loss with its remedy. */
     public Optional<String> problem(String topic) {
         return loss(topic)
-                .map(loss -> loss + ": stop its producers, save what you need, and run 'promote --accept-loss'"
-                        + " (HTTP: accept_loss=true)");
+                .map(
+                        loss -> loss
+                                + (unmirrored.contains(topic)
+                                        ? ", because the topic is new: run 'resume --all' to mirror it, or exclude it"
+                                        : ": stop its producers, save what you need, and run 'promote --accept-loss' (HTTP: accept_loss=true)"));
     }
 
     /** Why the topic's move must not end without the operator's consent. */

@@ -9,12 +9,14 @@ import io.ottla.mirror.link.admin.Link;
 import io.ottla.mirror.link.admin.LinkAdmin;
 import io.ottla.mirror.link.admin.MirrorTopic;
 import io.ottla.mirror.link.admin.Notes;
+import io.ottla.mirror.link.watch.TailReader.Checked;
 import io.ottla.parts.MirrorState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,9 +36,8 @@ public final class SourceWatch {
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
 
     private final LinkAdmin target;
-    private final ClusterClients local;
     private final Duration timeout;
-    private final Map<Tail, SourceTail> known = new HashMap<>();
+    private final Map<Tail, Checked> known = new HashMap<>();
     private long savedNanos = System.nanoTime() - SAVE_EVERY.toNanos();
 
     /** A checked connection to the source. */
@@ -58,9 +59,8 @@ public final class SourceWatch {
         }
     }
 
-    public SourceWatch(LinkAdmin target, ClusterClients local, Duration timeout) {
+    public SourceWatch(LinkAdmin target, Duration timeout) {
         this.target = target;
-        this.local = local;
         this.timeout = timeout;
     }
 
@@ -92,10 +92,33 @@ public final class SourceWatch {
             same.retainAll(promoted.keySet());
             found.unknown().keySet().retainAll(promoted.keySet());
             read(source, grown(link, source.admin(), same, promoted, found), budget, found);
+            if (!link.findsTopics() && !promoted.isEmpty()) {
+                findUnmirrored(link, source.admin(), found);
+            }
         } catch (KafkaException e) {
             promoted.keySet().forEach(topic -> found.unknown().put(topic, Answers.reason(e)));
         }
         return found;
+    }
+
+    /** A link that has promoted all its topics mirrors no new one, so the records of such a topic stay behind too. */
+    private void findUnmirrored(Link link, LinkAdmin source, LeftBehind found) {
+        Set<String> topics = new HashSet<>(source.topicNames());
+        topics.removeIf(topic -> !link.settings().selectsTopic(topic));
+        topics.removeAll(Notes.FAILED_OVER.read(link).keySet());
+        target.topicsOf(link.name()).forEach(topics::remove);
+        if (topics.isEmpty()) {
+            return;
+        }
+        topics.removeAll(source.copiesOf(target, topics).keySet());
+        Map<TopicPartition, Long> ends = source.allEnds(topics);
+        source.starts(ends.keySet()).values().forEach((partition, start) -> {
+            long offsets = ends.getOrDefault(partition, 0L) - start;
+            if (offsets > 0) {
+                found.unmirrored().add(partition.topic());
+                found.offsets().merge(partition.topic(), offsets, Long::sum);
+            }
+        });
     }
 
     /** The topics whose source is still the topic that was copied, and has not become a copy of this one since. */
@@ -142,7 +165,7 @@ public final class SourceWatch {
             if (end < 0) {
                 found.unknown().put(topic.name(), "the source does not tell the end of " + partition);
             } else if (end > from) {
-                known.merge(tail, new SourceTail(from, false), (old, fresh) -> old.offset() >= from ? old : fresh);
+                known.merge(tail, new Checked(from, false), (old, fresh) -> old.offset() >= from ? old : fresh);
                 found.ends().put(partition, end);
                 grown.add(tail);
             }
@@ -155,30 +178,22 @@ public final class SourceWatch {
         var starts = source.admin().starts(partitions).all();
         var stable =
                 source.admin().ends(partitions, IsolationLevel.READ_COMMITTED).all();
-        // These come last, so that they cover the original of each copy.
-        var here = target.allEnds(
-                partitions.stream().map(TopicPartition::topic).distinct().toList());
         long deadline = System.nanoTime() + budget.toNanos();
         BooleanSupplier mayGoOn = () -> System.nanoTime() - deadline < 0;
         // A busy partition must not take all the time in every round.
         Collections.shuffle(grown);
-        try (TailReader theirs = new TailReader(source.clients(), IsolationLevel.READ_COMMITTED, timeout);
-                TailReader ours = new TailReader(local, IsolationLevel.READ_UNCOMMITTED, timeout)) {
+        try (TailReader reader = new TailReader(source.clients(), timeout)) {
             for (Tail tail : grown) {
                 TopicPartition partition = tail.partition();
-                SourceTail state = requireNonNull(known.get(tail));
+                Checked state = requireNonNull(known.get(tail));
                 long start = starts.getOrDefault(partition, 0L);
                 long until = stable.getOrDefault(partition, 0L);
-                long ownEnd = here.getOrDefault(partition, 0L);
                 try {
-                    if (!state.missing() && state.offset() < until && ownEnd >= 0 && mayGoOn.getAsBoolean()) {
-                        state = SourceTail.compare(
-                                state.offset(),
-                                start,
-                                until,
-                                theirs.between(partition, Math.max(start, state.offset()), until),
-                                timeMs -> ours.since(partition, timeMs, ownEnd),
-                                mayGoOn);
+                    if (!state.missing() && state.offset() < until && mayGoOn.getAsBoolean()) {
+                        // Offsets that the source has deleted count as missing.
+                        state = start > state.offset()
+                                ? new Checked(state.offset(), true)
+                                : reader.firstRecord(partition, state.offset(), until, mayGoOn);
                         known.put(tail, state);
                     }
                 } catch (KafkaException e) {
@@ -196,7 +211,7 @@ public final class SourceWatch {
     }
 
     /**
-     * Stores how far the sources have only copies, so that commands and later keepers need not read those again. It also forgets the
+     * Stores how far the sources have only markers and aborted records, so that commands and later keepers need not read those again. It also forgets the
      * notes of topics that are no longer watched.
      */
     public void save(Link link, Collection<MirrorTopic> topics) {

@@ -5,6 +5,7 @@ import io.ottla.admin.Visibility;
 import io.ottla.clients.KafkaResults;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -109,7 +110,13 @@ public final class GroupReset {
                         OffsetSpec.forTimestamp(time.instant().toEpochMilli()))
                 : Map.of();
         List<Change> changes = new ArrayList<>();
-        for (TopicPartition partition : partitions) {
+        List<TopicPartition> unread = new ArrayList<>(partitions);
+        unread.removeIf(partition -> !(target instanceof ResetTarget.ShiftBy) || positions.offset(partition) != null);
+        List<TopicPartition> moving = new ArrayList<>(partitions);
+        if (unread.size() < partitions.size()) {
+            moving.removeAll(new HashSet<>(unread));
+        }
+        for (TopicPartition partition : moving) {
             PartitionOffsets range = new PartitionOffsets(
                     partition,
                     positions.offset(partition),
@@ -122,6 +129,10 @@ public final class GroupReset {
                 Partitions.offsets(admin, partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
         List<String> warnings =
                 warnings(changes.stream().anyMatch(one -> one.to() > stable.getOrDefault(one.partition(), one.to())));
+        if (!unread.isEmpty()) {
+            warnings.add("The group has no offset to shift in " + unread.size() + " of the partitions, such as "
+                    + unread.get(0) + ". They stay without one.");
+        }
         if (allTopics) {
             hiddenTopics(admin).ifPresent(warnings::add);
         }
