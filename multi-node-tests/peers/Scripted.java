@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ import org.apache.kafka.connect.source.SourceTask;
  * fault-METHOD-KIND   the method misbehaves once, and deletes the file
  * always-METHOD-KIND  it misbehaves while the file exists
  * available-N         the source has N records in each partition
+ * fault-midway-KIND   with the setting share, three records have one offset, and the source misbehaves between them
  * snapshot-KIND       the source fails once it has written; with the setting snapshot, it begins anew at each start
  * split               the connector deals its partitions out again
  * commit              the sinks ask for a commit after each put
@@ -46,6 +48,7 @@ import org.apache.kafka.connect.source.SourceTask;
  */
 public final class Scripted {
     private static final int PARTITIONS = 2;
+    private static final int SHARING = 3;
     private static final List<String> KINDS = List.of("runtime", "checked", "error", "retriable", "block", "rewind");
 
     private record Script(Map<String, String> settings) {
@@ -180,6 +183,7 @@ public final class Scripted {
         private final Map<Integer, Long> next = new HashMap<>();
         private Script script;
         private volatile boolean hasWritten;
+        private boolean hasBegunAGroup;
 
         @Override
         public void start(Map<String, String> settings) {
@@ -211,19 +215,26 @@ public final class Scripted {
                 available = Math.max(available, Long.parseLong(name.substring("available-".length())));
             }
             int poisonBytes = Integer.parseInt(script.settings.getOrDefault("poison.bytes", "500000"));
+            boolean shares = script.settings.containsKey("share");
+            if (shares && hasBegunAGroup && Collections.min(next.values()) < available) {
+                script.enter("midway");
+            }
             List<SourceRecord> records = new ArrayList<>();
             for (int partition : next.keySet()) {
-                for (long at = next.get(partition); at < available; next.put(partition, ++at)) {
+                long from = next.get(partition);
+                long until = shares ? Math.min(available, from + (from % SHARING == 0 ? 2 : 1)) : available;
+                for (long at = from; at < until; next.put(partition, ++at)) {
                     String value = partition + ":" + at;
                     records.add(new SourceRecord(
                             Map.of("partition", "" + partition),
-                            Map.of("next", at + 1),
+                            Map.of("next", shares ? Math.min(available, (at / SHARING + 1) * SHARING) : at + 1),
                             script.settings.get("topic"),
                             partition,
                             null,
                             value.equals(script.settings.get("poison")) ? "x".repeat(poisonBytes) : value));
                 }
             }
+            hasBegunAGroup = !records.isEmpty() && Collections.min(next.values()) % SHARING != 0;
             return records;
         }
 

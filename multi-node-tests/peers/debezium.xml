@@ -11,7 +11,7 @@
     <dependency>
       <groupId>io.debezium</groupId>
       <artifactId>debezium-connector-postgres</artifactId>
-      <version>3.3.1.Final</version>
+      <version>3.7.1.Final</version>
       <type>tar.gz</type>
       <classifier>plugin</classifier>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

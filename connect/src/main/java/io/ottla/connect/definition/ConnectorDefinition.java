@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -31,6 +32,8 @@ public record ConnectorDefinition(
         long secretLifetimeMs,
         OwnerLogin owner,
         PluginEnvironment environment) {
+    private static final long ICEBERG_COMMIT_MS = 300_000;
+    private static final long ICEBERG_TIMEOUT_MS = 30_000;
     private static final String ICEBERG_CLIENTS = "iceberg.kafka.";
 
     /** Resolves and parses a stored configuration, and checks its client overrides. */
@@ -108,7 +111,11 @@ public record ConnectorDefinition(
      */
     public Map<String, String> taskConfig(Map<String, String> stored) {
         Map<String, String> settings = environment.secrets().resolve(stored).data();
-        if (plugin.className().endsWith(".IcebergSinkConnector")
+        if (isIceberg() && settings.containsKey("consumer.override.group.id")) {
+            // It would look for its coordinator in another group, and commit nothing.
+            settings.putIfAbsent("iceberg.connect.group-id", settings.get("consumer.override.group.id"));
+        }
+        if (isIceberg()
                 && !settings.containsKey(ICEBERG_CLIENTS + "bootstrap.servers")
                 && owner.kafka().isEmpty()) {
             environment.settings().values().forEach((key, value) -> {
@@ -118,6 +125,22 @@ public record ConnectorDefinition(
             });
         }
         return settings;
+    }
+
+    private boolean isIceberg() {
+        return plugin.className().endsWith(".IcebergSinkConnector");
+    }
+
+    /** The longest time between two commits, if the plugin commits its group's offsets itself. Iceberg's sink does. */
+    public OptionalLong ownCommitsMs() {
+        return isIceberg()
+                ? OptionalLong.of(millis("iceberg.control.commit.interval-ms", ICEBERG_COMMIT_MS)
+                        + millis("iceberg.control.commit.timeout-ms", ICEBERG_TIMEOUT_MS))
+                : OptionalLong.empty();
+    }
+
+    private long millis(String key, long usual) {
+        return text(key).isEmpty() ? usual : Long.parseLong(text(key));
     }
 
     /** The settings of a producer. Idempotence keeps the order with several requests in flight. */

@@ -24,9 +24,12 @@ import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.source.ConnectorTransactionBoundaries;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks one configuration against the worker's rules and the rules of every plugin that it names. */
 public final class ConnectorValidator {
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectorValidator.class);
     private static final String DEAD_LETTERS = "errors.deadletterqueue.topic.name";
     private final PluginEnvironment environment;
     private final Map<String, String> config;
@@ -92,6 +95,13 @@ public final class ConnectorValidator {
                         "",
                         connector.config(),
                         connector.validate(new HashMap<>(config)).configValues()));
+        environment.secrets().unresolved(config).forEach((key, cause) -> {
+            if (findings.isPassword(key)) {
+                findings.error(key, cause);
+            } else {
+                LOG.warn("Connector {} gets the reference in {} as its value: {}", text("name"), key, cause);
+            }
+        });
     }
 
     private void checkComponents() {

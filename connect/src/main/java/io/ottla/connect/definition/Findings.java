@@ -35,6 +35,11 @@ final class Findings {
         return values.computeIfAbsent(name, ConfigValue::new);
     }
 
+    boolean isPassword(String name) {
+        ConfigKey key = keys.get(name);
+        return name.endsWith("password") || (key != null && key.type == ConfigDef.Type.PASSWORD);
+    }
+
     void error(String name, @Nullable String message) {
         if (!value(name).errorMessages().contains(String.valueOf(message))) {
             value(name).addErrorMessage(String.valueOf(message));

@@ -3,13 +3,15 @@ package io.ottla.connect.definition;
 import io.ottla.connect.plugin.Loaded;
 import io.ottla.connect.plugin.PluginKind;
 import io.ottla.connect.plugin.Plugins;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
-import java.util.stream.Collectors;
+import java.util.regex.Matcher;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.config.ConfigTransformerResult;
@@ -37,17 +39,51 @@ public final class Secrets implements AutoCloseable {
     /** Resolves the worker's settings without plugin code. References to other providers stay as they are. */
     public static Map<String, String> resolveWithBuiltInProviders(Map<String, String> worker) {
         Map<String, String> builtIn = new HashMap<>(worker);
-        builtIn.put(
-                PROVIDERS,
-                ConnectorKeys.list(worker.get(PROVIDERS)).stream()
-                        .filter(name -> worker.getOrDefault(PROVIDERS + "." + name + ".class", "")
-                                .startsWith(ConfigProvider.class.getPackageName()))
-                        .collect(Collectors.joining(",")));
+        builtIn.put(PROVIDERS, String.join(",", builtInProviders(worker)));
         try (Plugins plugins = new Plugins(List.of());
                 Secrets secrets = new Secrets(builtIn, plugins)) {
             return secrets.resolve(worker).data();
         }
     }
+
+    private static List<String> builtInProviders(Map<String, String> settings) {
+        return ConnectorKeys.list(settings.get(PROVIDERS)).stream()
+                .filter(name -> settings.getOrDefault(PROVIDERS + "." + name + ".class", "")
+                        .strip()
+                        .startsWith(ConfigProvider.class.getPackageName()))
+                .toList();
+    }
+
+    /** Adds the node's providers to the worker's settings, unless those have their names. Other classes than Kafka's must be plugins. */
+    public static void inherit(Map<String, String> node, Map<String, String> worker) {
+        List<String> names = new ArrayList<>(ConnectorKeys.list(worker.get(PROVIDERS)));
+        for (String name : builtInProviders(node)) {
+            String prefix = PROVIDERS + "." + name + ".";
+            if (!names.contains(name)) {
+                names.add(name);
+                ConnectorKeys.below(node, prefix).forEach((key, value) -> worker.put(prefix + key, value.strip()));
+                worker.put(PROVIDERS, String.join(",", names));
+            }
+        }
+    }
+
+    /** The settings that still have a reference after {@link #resolve}, each with its cause. A plugin may have such a syntax itself. */
+    public Map<String, String> unresolved(Map<String, String> resolved) {
+        Map<String, String> causes = new TreeMap<>();
+        resolved.forEach((key, value) -> {
+            Matcher reference = ConfigTransformer.DEFAULT_PATTERN.matcher(String.valueOf(value));
+            if (reference.matches()) {
+                String name = reference.group(1);
+                causes.put(
+                        key,
+                        providers.containsKey(name)
+                                ? "the config provider " + name + " has no such value; check the path and the key"
+                                : "no config provider is named " + name + "; add it to the nodes' config.providers");
+            }
+        });
+        return causes;
+    }
+
     /** The settings with their references replaced, and the lifetimes of the secrets in milliseconds. */
     public ConfigTransformerResult resolve(Map<String, String> config) {
         Map<String, String> data = new HashMap<>(config);

@@ -32,8 +32,7 @@ public final class DelegatedLogin implements AutoCloseable {
     private static final Pattern BUILT_IN =
             Pattern.compile("(?s)\\s*(|(org\\.apache\\.kafka|com\\.sun\\.security)\\..*)");
     private static final Map<String, DelegatedLogin> OPEN = new ConcurrentHashMap<>();
-    private static final List<String> OPTIONS =
-            List.of("-Xmx128m", "-XX:+UseSerialGC", "-Dlogback.configurationFile=connect-worker-logback.xml");
+    private static final List<String> OPTIONS = List.of("-Xmx128m", "-XX:+UseSerialGC");
 
     private final String id = UUID.randomUUID().toString();
     private final LoginMessage.Start start;

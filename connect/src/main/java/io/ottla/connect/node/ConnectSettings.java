@@ -47,11 +47,21 @@ public final class ConnectSettings {
      * @throws ConfigException with one line that names the wrong setting
      */
     public ConnectSettings(AbstractConfig own, Map<String, ?> connection, Path dataDirectory) {
-        this(own, connection, Map.of(), dataDirectory);
+        this(own, connection, Map.of(), Map.of(), dataDirectory);
     }
 
-    /** The same on a secured node. Its stores use {@code asNode}, which never reaches a worker process. */
-    public ConnectSettings(AbstractConfig own, Map<String, ?> connection, Map<String, ?> asNode, Path dataDirectory) {
+    /**
+     * The same on a running node.
+     *
+     * @param asNode the connection of a secured node's stores, which never reaches a worker process
+     * @param nodeProviders the node's config providers, which workers inherit
+     */
+    public ConnectSettings(
+            AbstractConfig own,
+            Map<String, ?> connection,
+            Map<String, ?> asNode,
+            Map<String, String> nodeProviders,
+            Path dataDirectory) {
         this.own = own;
         this.dataDirectory = dataDirectory;
         if (!own("config").isEmpty()) {
@@ -60,6 +70,7 @@ public final class ConnectSettings {
         ConnectSettingGroup.WORKER_PROPERTIES.stream()
                 .filter(name -> !own(name).isEmpty())
                 .forEach(name -> worker.put(name, own(name)));
+        Secrets.inherit(nodeProviders, worker);
         if (worker.containsKey("config.providers")) {
             worker.putAll(Secrets.resolveWithBuiltInProviders(worker));
         }

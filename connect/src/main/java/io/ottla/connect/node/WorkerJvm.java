@@ -139,7 +139,9 @@ final class WorkerJvm {
                     FailedRuns failed = Optional.ofNullable(last.writing())
                             .filter(writing ->
                                     suspect().equals(Optional.of(last.unit().connector())))
-                            .map(writing -> last.failed().and(exitReason(), writing, Threads.nowMs() - heard.atMs()))
+                            .map(writing -> last.failed()
+                                    .and(new FailedRuns.Run(
+                                            exitReason(), false, true, writing, Threads.nowMs() - heard.atMs())))
                             .orElse(last.failed());
                     return new Message.Runs(last.unit(), last.version(), last.epoch(), failed, null);
                 })
@@ -170,8 +172,7 @@ final class WorkerJvm {
     }
 
     private ChildJvm launch(List<String> options, Duration stopTimeout, Events events) {
-        List<String> all = new ArrayList<>(
-                List.of("-Dlogback.configurationFile=connect-worker-logback.xml", "-XX:+DisplayVMOutputToStderr"));
+        List<String> all = new ArrayList<>(List.of("-XX:+DisplayVMOutputToStderr"));
         if (options.stream().noneMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {
             all.add("-XX:+UseSerialGC");
         }

@@ -219,7 +219,11 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
             Map<String, Object> asNode = node.clients().connection();
             loaded = new ConnectNode(
                     new ConnectSettings(
-                            settings, asUser, asNode.equals(asUser) ? Map.of() : asNode, node.dataDirectory()),
+                            settings,
+                            asUser,
+                            asNode.equals(asUser) ? Map.of() : asNode,
+                            node.configProviders(),
+                            node.dataDirectory()),
                     new ConnectNode.Host(
                             node.clusterId(),
                             node.peers().ownId(),

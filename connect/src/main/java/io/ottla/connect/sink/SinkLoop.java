@@ -109,7 +109,7 @@ public final class SinkLoop {
         long committedMs = PluginTimer.nowMs();
         long measuredMs = committedMs;
         boolean paused = false;
-        scope.pulse().commitsEvery(intervalMs);
+        scope.pulse().commitsEvery(scope.connector().ownCommitsMs().orElse(intervalMs));
         while (!control.isStopping()) {
             boolean wasPaused = paused;
             paused = control.isPaused();
@@ -225,6 +225,7 @@ public final class SinkLoop {
         long lag =
                 unfetched < 0 ? SinkLag.UNKNOWN : unfetched + partitions.batch().size();
         scope.meter().lag(lag);
+        scope.meter().uncommitted(partitions.uncommitted());
         arriving = false;
         caughtUp = lag == 0 && !partitions.isCircling();
         if (!partitions.hasShare()) {

@@ -23,6 +23,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -39,6 +40,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     private final Rewinds<TopicPartition> rewinds = new Rewinds<>();
     private final SinkBatch batch;
     private final boolean buffers;
+    private final boolean commitsItself;
     private final TaskScope scope;
     private final SinkTask task;
     private final SinkContext context;
@@ -61,6 +63,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         this.errors = errors;
         this.consumer = consumer;
         buffers = mayBuffer(task);
+        commitsItself = scope.connector().ownCommitsMs().isPresent();
         batch = new SinkBatch(scope.memory().suspect(), buffers);
     }
 
@@ -174,7 +177,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
                             () -> flushed.putAll(requireNonNullElse(
                                     task.preCommit(offered), Map.<TopicPartition, OffsetAndMetadata>of())));
             hasFlushed = true;
-            if (flushed.isEmpty() || (!progress.isCommitted() && hasNothingNew(flushed))) {
+            if (flushed.isEmpty() ? !commitsItself : !progress.isCommitted() && hasNothingNew(flushed)) {
                 // The plugin keeps its own offsets, or is filling a file. Ours are meant to stand still.
                 scope.pulse().commitStep();
             }
@@ -230,12 +233,30 @@ final class SinkPartitions implements ConsumerRebalanceListener {
 
     private void written(Map<TopicPartition, OffsetAndMetadata> offsets, long began, @Nullable Throwable error) {
         finished(began, error);
+        if (error == null) {
+            committed(offsets);
+        }
+    }
+
+    private void committed(Map<TopicPartition, OffsetAndMetadata> offsets) {
         offsets.forEach((partition, offset) -> {
-            if (error == null && progress.commit(partition, offset.offset())) {
+            if (offset != null && progress.commit(partition, offset.offset())) {
                 rewinds.forget(partition);
                 scope.pulse().commitStep();
             }
         });
+    }
+
+    /** The records that the task has accepted and its group has not committed. It asks the group if the plugin commits itself. */
+    long uncommitted() {
+        if (commitsItself && !progress.isCommitted()) {
+            try {
+                committed(consumer.committed(context.assignment(), Duration.ofSeconds(1)));
+            } catch (TimeoutException transactionIsOpen) {
+                log.debug("task {}: the group's offsets are not known yet", scope.spec());
+            }
+        }
+        return progress.uncommitted();
     }
 
     private void finished(long began, @Nullable Throwable error) {

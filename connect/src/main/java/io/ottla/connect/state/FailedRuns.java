@@ -1,37 +1,62 @@
 package io.ottla.connect.state;
 
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The runs of a source task that began with the same record and then failed, in a row and with one cause. A source that goes on from where it
- * failed repeats nothing, and may fail any number of times.
+ * The one rule for the restarts of sources and sinks. They end after so many runs in a row that failed alike and wrote records again.
+ * Runs fail alike if they fail on one record, or if they begin with one record and then fail with one cause. A passing cause does not
+ * count, and a task that repeats nothing may fail any number of times.
+ *
+ * @param start the {@link Writing#start} of the last run
  */
-public record FailedRuns(String cause, int start, int count) {
-    public static final FailedRuns NONE = new FailedRuns("", 0, 0);
+public record FailedRuns(String cause, int start, int count, boolean wroteAgain) {
+    public static final FailedRuns NONE = new FailedRuns("", 0, 0, false);
 
     /** A run that has written for so long, outside a snapshot, was healthy. */
     static final long HEALTHY_MS = 600_000;
 
     /**
-     * What a run is writing.
+     * What the run of a source is writing.
      *
      * @param start a hash that is equal for runs that begin with the same record
      * @param inSnapshot whether its latest record belongs to a snapshot, which a restart would begin anew
      */
     public record Writing(int start, boolean inSnapshot) {}
 
-    /** These and a run that has failed after writing in this way for so long. */
-    public FailedRuns and(String next, Writing writing, long writingMs) {
-        boolean again =
-                next.equals(cause) && writing.start() == start && (writing.inSnapshot() || writingMs < HEALTHY_MS);
-        return new FailedRuns(next, writing.start(), again ? count + 1 : 1);
+    /**
+     * A run that has failed.
+     *
+     * @param sameRecord whether it has failed on the record on which the last one has
+     * @param wrote whether it has written a record or a dead letter that an earlier run may have written too
+     * @param writing null for a sink, and for a source that has written nothing
+     */
+    public record Run(
+            String cause,
+            boolean sameRecord,
+            boolean wrote,
+            @Nullable Writing writing,
+            long writingMs) {}
+
+    /** These and one more. */
+    public FailedRuns and(Run run) {
+        Writing writing = run.writing();
+        boolean beganAlike = writing != null
+                && run.cause().equals(cause)
+                && writing.start() == start
+                && (writing.inSnapshot() || run.writingMs() < HEALTHY_MS);
+        int begin = writing == null ? 0 : writing.start();
+        return run.sameRecord() || beganAlike
+                ? new FailedRuns(run.cause(), begin, count + 1, run.wrote() || (wroteAgain && count > 1))
+                : new FailedRuns(run.cause(), begin, 1, writing != null);
     }
 
     /** Why the task must not restart. A limit of 0 allows any number of runs. */
     public Optional<String> verdict(int limit) {
-        return limit > 0 && count >= limit
-                ? Optional.of("The task wrote the same records and then failed " + count
-                        + " times in a row with one cause, so it stays failed. " + RepeatedFailures.WAY_ON)
+        return limit > 0 && count >= limit && wroteAgain
+                ? Optional.of("The task failed alike " + count
+                        + " times in a row and wrote records again, so it stays failed."
+                        + " Remove the cause and restart it, or set ottla.connect.restart.record.attempts=0.")
                 : Optional.empty();
     }
 }

@@ -3,7 +3,6 @@ package io.ottla.connect.task;
 import io.ottla.connect.state.Culprit;
 import io.ottla.connect.state.FailedRuns;
 import io.ottla.connect.state.FailedRuns.Writing;
-import io.ottla.connect.state.RepeatedFailures;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -14,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /** What a task keeps from one run to the next: its measurements, and how it has failed. Thread-safe. */
 public final class TaskMemory {
     private final TaskMeter meter = new TaskMeter();
-    private final RepeatedFailures failures;
     private final int attempts;
     private final Listener listener;
     private FailedRuns runs;
     private @Nullable Culprit culprit;
+    private @Nullable Culprit suspect;
     private @Nullable String forbidden;
     private volatile boolean sent;
     private volatile @Nullable Writing writing;
@@ -34,7 +33,7 @@ public final class TaskMemory {
      */
     public record Failure(Optional<String> record, Optional<String> verdict) {}
 
-    /** Keeps the failed runs of a source for the next worker process. */
+    /** Keeps the failed runs for the next worker process. */
     public interface Listener {
         /** Called when a run has written its first record, has entered or left a snapshot, or has failed. */
         void changed(FailedRuns runs, @Nullable Writing writing);
@@ -49,7 +48,6 @@ public final class TaskMemory {
     public TaskMemory(int attempts, FailedRuns earlier, Listener listener) {
         this.attempts = attempts;
         this.listener = listener;
-        failures = new RepeatedFailures(attempts);
         runs = earlier;
     }
 
@@ -134,7 +132,7 @@ public final class TaskMemory {
 
     /** What an earlier run has failed on. */
     public synchronized Optional<Culprit> suspect() {
-        return failures.suspect();
+        return Optional.ofNullable(suspect);
     }
 
     /** Why the task must not run again, by its failed runs. */
@@ -142,18 +140,20 @@ public final class TaskMemory {
         return runs.verdict(attempts);
     }
 
-    /** Ends a run that has failed, with its {@link FailureCause}. A run that wrote nothing shows an outage, and ends the series. */
+    /** Ends a run that has failed, with its {@link FailureCause}. A run that wrote nothing and blames no record shows an outage. */
     public synchronized Failure failed(Optional<String> cause) {
-        if (cause.isPresent()) {
-            runs = sent && writing != null
-                    ? runs.and(cause.get(), writing, PluginTimer.nowMs() - writingSinceMs)
-                    : FailedRuns.NONE;
+        Writing written = sent ? writing : null;
+        if (cause.isPresent() && (culprit != null || written != null)) {
+            boolean sameRecord = culprit != null && suspect != null && suspect.overlaps(culprit);
+            runs = runs.and(
+                    new FailedRuns.Run(cause.get(), sameRecord, wrote, written, PluginTimer.nowMs() - writingSinceMs));
+            suspect = culprit == null ? suspect : culprit;
+        } else if (cause.isPresent() && suspect == null) {
+            runs = FailedRuns.NONE;
         }
-        // A passing cause is no record's fault.
-        Optional<String> repeated = failures.failed(cause.isPresent() ? culprit : null, wrote);
         Failure failure = new Failure(
                 Optional.ofNullable(culprit).map(Culprit::text),
-                Optional.ofNullable(forbidden).or(() -> repeated).or(this::verdict));
+                Optional.ofNullable(forbidden).or(this::verdict));
         forbidden = null;
         culprit = null;
         wrote = false;

@@ -36,6 +36,7 @@ public final class TaskMeter {
     private final Map<Measure, Samples> samples = new EnumMap<>(Measure.class);
     private long lastRecordAt = -1;
     private long lag = -1;
+    private long uncommitted = -1;
     private long lagAt;
     private long lastErrorTimestamp;
     private @Nullable String lastError;
@@ -79,6 +80,11 @@ public final class TaskMeter {
         lagAt = ageMs();
     }
 
+    /** Sets the records that a sink has accepted and not committed. */
+    public synchronized void uncommitted(long records) {
+        uncommitted = records;
+    }
+
     /** The task's progress. */
     public Pulse pulse() {
         return pulse;
@@ -87,6 +93,7 @@ public final class TaskMeter {
     /** Forgets what was true only of the run that has failed. Totals stay. */
     synchronized void endRun() {
         lag = -1;
+        uncommitted = -1;
         lastError = null;
         check = () -> {};
         set(Measure.ACTIVE, 0);
@@ -109,6 +116,7 @@ public final class TaskMeter {
                 timer.totalMs(),
                 lastRecordAt < 0 ? -1 : ageMs() - lastRecordAt,
                 ageMs() - lagAt < LAG_VALID_MS ? lag : -1,
+                uncommitted,
                 of(Measure.DELIVERED).total(),
                 lastError,
                 pulse.activity(call, callMs),

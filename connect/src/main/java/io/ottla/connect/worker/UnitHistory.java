@@ -73,6 +73,7 @@ final class UnitHistory {
             putIfKnown(progress, "plugin_total_ms", report.pluginTotalMs());
             putIfKnown(progress, "last_record_age_ms", report.lastRecordAgeMs());
             putIfKnown(progress, "lag", report.lag());
+            putIfKnown(progress, "uncommitted", report.uncommitted());
             putIfKnown(progress, "records", report.records());
         } else {
             activity = ofConnector(run, progress);

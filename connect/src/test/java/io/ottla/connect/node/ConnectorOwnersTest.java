@@ -178,8 +178,8 @@ class ConnectorOwnersTest {
     private ConnectorOwners node(String address, Map<String, String> given) {
         ClusterClients clients =
                 new ClusterClients(address, Map.of(JAAS, "node"), Optional.of(principal -> Map.of(JAAS, principal)));
-        ConnectSettings settings =
-                new ConnectSettings(ConnectSettingGroup.GROUP.read(given), Map.of(), clients.connection(), Path.of(""));
+        ConnectSettings settings = new ConnectSettings(
+                ConnectSettingGroup.GROUP.read(given), Map.of(), clients.connection(), Map.of(), Path.of(""));
         return new ConnectorOwners(settings, clients, () -> key);
     }
 

@@ -20,6 +20,7 @@ class NodeTicketTest {
                         "sasl.mechanism",
                         "SCRAM-SHA-512"),
                 Map.of("bootstrap.servers", "nodes:2", "sasl.jaas.config", "node-ticket"),
+                Map.of(),
                 Path.of(""));
 
         Map<String, String> worker = settings.start(Map.of()).properties();
@@ -36,6 +37,7 @@ class NodeTicketTest {
                 ConnectSettingGroup.GROUP.read(Map.of()),
                 Map.of("bootstrap.servers", "clients:1", "ssl.truststore.location", "ca.pem"),
                 Map.of("bootstrap.servers", "nodes:2"),
+                Map.of(),
                 Path.of(""));
 
         assertThat(settings.start(Map.of()).properties())

@@ -114,12 +114,13 @@ class TaskMemoryTest {
     @Test
     void aLongRunBeginsANewSeriesUnlessItEndsInASnapshotAndALimitOfZeroEndsNone() {
         Writing streaming = new Writing(0, false);
-        FailedRuns two = FailedRuns.NONE.and("a", streaming, 0).and("a", streaming, 0);
+        FailedRuns two = FailedRuns.NONE.and(run("a", streaming, 0)).and(run("a", streaming, 0));
 
-        assertThat(two.and("a", streaming, 600_000).count()).isEqualTo(1);
-        assertThat(two.and("a", streaming, 599_999).verdict(3)).isPresent();
-        assertThat(two.and("a", new Writing(0, true), 86_400_000).verdict(3)).isPresent();
-        assertThat(two.and("a", streaming, 0).verdict(0)).isEmpty();
+        assertThat(two.and(run("a", streaming, 600_000)).count()).isEqualTo(1);
+        assertThat(two.and(run("a", streaming, 599_999)).verdict(3)).isPresent();
+        assertThat(two.and(run("a", new Writing(0, true), 86_400_000)).verdict(3))
+                .isPresent();
+        assertThat(two.and(run("a", streaming, 0)).verdict(0)).isEmpty();
     }
 
     @Test
@@ -137,5 +138,39 @@ class TaskMemoryTest {
                         new ProducerFencedException("moved")))
                 .allSatisfy(lost ->
                         assertThat(FailureCause.of(new ConnectException(lost))).isEmpty());
+    }
+
+    @Test
+    void theThirdFailureOnOneRecordEndsRestartsIfOthersWereWrittenAgain() {
+        TaskMemory sink = new TaskMemory(3);
+
+        assertThat(failOn(sink, 0, 99, false)).isEmpty();
+        assertThat(failOn(sink, 91, 91, true)).isEmpty();
+        assertThat(sink.failed(Optional.of("no record")).verdict()).isEmpty();
+        assertThat(failOn(sink, 91, 91, false)).get().asString().contains("3 times");
+    }
+
+    @Test
+    void outagesOtherRecordsAndALimitOfZeroKeepASinkRestarting() {
+        TaskMemory waiting = new TaskMemory(3);
+        TaskMemory moving = new TaskMemory(3);
+        TaskMemory endless = new TaskMemory(0);
+        for (int run = 0; run < 10; run++) {
+            assertThat(failOn(waiting, 7, 7, run == 0)).isEmpty();
+            assertThat(failOn(moving, run, run, true)).isEmpty();
+            assertThat(failOn(endless, 7, 7, true)).isEmpty();
+        }
+    }
+
+    private static Optional<String> failOn(TaskMemory task, long first, long last, boolean wrote) {
+        if (wrote) {
+            task.wrote();
+        }
+        task.blame(new Culprit("", List.of(new Culprit.Span("t-0", first, last))));
+        return task.failed(Optional.of("refused")).verdict();
+    }
+
+    private static FailedRuns.Run run(String cause, Writing writing, long writingMs) {
+        return new FailedRuns.Run(cause, false, true, writing, writingMs);
     }
 }

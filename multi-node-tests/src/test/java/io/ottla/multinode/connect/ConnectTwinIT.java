@@ -114,7 +114,9 @@ class ConnectTwinIT {
                 .containsExactlyInAnyOrderElementsOf(ottla.input());
         assertThat(doubled(ours))
                 .as("what %s doubled in %s; %s", ottla.name(), script, repeat)
-                .isLessThanOrEqualTo(doubled(theirs));
+                // Records of a shared offset come again unless all of them are known to be written.
+                .isLessThanOrEqualTo(doubled(theirs)
+                        + (script.plugin() == TwinCase.Plugin.SHARING_SOURCE ? 5 * ScriptedConnector.PARTITIONS : 0));
     }
 
     private static int doubled(List<String> records) {
@@ -126,7 +128,11 @@ class ConnectTwinIT {
         for (TwinCase script : cases) {
             String name = prefix + "-" + connectors.size();
             connectors.put(
-                    new ScriptedConnector(NODE.bootstrap(), dir, name, script.plugin() != TwinCase.Plugin.SOURCE)
+                    new ScriptedConnector(
+                                    NODE.bootstrap(),
+                                    dir,
+                                    name,
+                                    !script.plugin().isSource())
                             .withTopic(),
                     script);
         }

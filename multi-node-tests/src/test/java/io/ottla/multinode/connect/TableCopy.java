@@ -75,7 +75,8 @@ final class TableCopy {
         }
     }
 
-    private void start(Postgres database, Path dir) throws IOException {
+    /** Creates the database, its first rows and the source. */
+    void startSource(Postgres database, Path dir) throws IOException {
         for (OttlaProcess node : cluster.nodes()) {
             Plugins.installDebezium(Plugins.of(node));
         }
@@ -84,12 +85,23 @@ final class TableCopy {
         change(database);
         // Debezium's own retries wait 10 s by default.
         create(
+                "connect.md",
                 dir.resolve("source.properties"),
                 "database.hostname=127.0.0.1",
                 "database.port=" + database.port(),
                 "slot.retry.delay.ms=500",
                 "retriable.restart.connector.wait.ms=500");
+    }
+
+    /** The highest id so far. */
+    int rows() {
+        return rows;
+    }
+
+    private void start(Postgres database, Path dir) throws IOException {
+        startSource(database, dir);
         create(
+                "connect.md",
                 dir.resolve("sink.properties"),
                 "connection.url=jdbc:postgresql://127.0.0.1:" + database.port() + "/shop");
         awaitEqualTables(database);
@@ -111,9 +123,9 @@ final class TableCopy {
                 .forEach(store -> cluster.awaitAllInSync("_ottla-connect-" + store));
     }
 
-    /** Creates a connector from the manual's file of this name. */
-    private void create(Path file, String... overrides) throws IOException {
-        Stream<String> documented = Files.readAllLines(Build.compatibilityPage().resolveSibling("connect.md")).stream()
+    /** Creates a connector from the file of this name on a page of the manual. */
+    void create(String page, Path file, String... overrides) throws IOException {
+        Stream<String> documented = Files.readAllLines(Build.compatibilityPage().resolveSibling(page)).stream()
                 .dropWhile(line -> !line.startsWith("cat > " + file.getFileName()))
                 .skip(1)
                 .takeWhile(line -> !line.equals("END"));
@@ -144,7 +156,7 @@ final class TableCopy {
     }
 
     /** Each row is updated or deleted at most once, so a later change cannot hide a lost one. */
-    private void change(Postgres database) {
+    void change(Postgres database) {
         database.sql(
                 "UPDATE orders SET item = 'coffee' WHERE item = 'tea' AND id % 3 = 0; DELETE FROM orders WHERE id % 3 = 1;"
                         + "INSERT INTO orders SELECT " + rows + " + n, 'tea' FROM generate_series(1, 60) n");

@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 record TwinCase(Plugin plugin, String method, String kind, Action action, int records) {
     enum Plugin {
         SOURCE("poll", "poll", "commit", "commitRecord"),
+        /** Several of its records have one offset. */
+        SHARING_SOURCE("midway", "midway", "midway", "poll"),
         WRITING_SINK("put", "put", "open", "close"),
         BUFFERING_SINK("put", "flush", "flush", "open", "close");
 
@@ -23,6 +25,10 @@ record TwinCase(Plugin plugin, String method, String kind, Action action, int re
                             Stream.of(own),
                             Stream.of("start", "stop", "startConnector", "taskConfigs", "stopConnector"))
                     .toList();
+        }
+
+        boolean isSource() {
+            return this == SOURCE || this == SHARING_SOURCE;
         }
     }
 
@@ -39,6 +45,7 @@ record TwinCase(Plugin plugin, String method, String kind, Action action, int re
     /** Cases in which Ottla has lost or doubled records, or could. */
     static final List<TwinCase> KNOWN = List.of(
             new TwinCase(Plugin.SOURCE, "poll", "block", Action.SPLIT, 20),
+            new TwinCase(Plugin.SHARING_SOURCE, "midway", "runtime", Action.PAUSE, 21),
             new TwinCase(Plugin.BUFFERING_SINK, "flush", "checked", Action.PAUSE, 20),
             new TwinCase(Plugin.WRITING_SINK, "put", "error", Action.KILL, 20));
 

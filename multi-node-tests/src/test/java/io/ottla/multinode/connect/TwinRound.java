@@ -79,10 +79,7 @@ record TwinRound(
             one.feed(caseOf(one).records());
         }
         awaitEach(connectors, "its last records", ScriptedConnector::hasAcceptedAll);
-        awaitEach(
-                connectors,
-                "its last commit",
-                one -> caseOf(one).plugin() == TwinCase.Plugin.SOURCE || one.hasCommittedAll(admin));
+        awaitEach(connectors, "its last commit", one -> caseOf(one).plugin().isSource() || one.hasCommittedAll(admin));
         if (!needsOperator) {
             connectors.forEach(one -> api.awaitHealthy(one.name()));
         }
@@ -125,14 +122,17 @@ record TwinRound(
         if (caseOf(one).action() == TwinCase.Action.SPLIT) {
             config.putAll(Map.of("tasks.max", "2", "await.split", "true"));
         }
+        if (caseOf(one).plugin() == TwinCase.Plugin.SHARING_SOURCE) {
+            config.put("share", "true");
+        }
         if (caseOf(one).plugin() == TwinCase.Plugin.BUFFERING_SINK) {
             config.put("buffer", "true");
         }
-        if (caseOf(one).plugin() != TwinCase.Plugin.SOURCE) {
+        if (!caseOf(one).plugin().isSource()) {
             config.put("consumer.override.heartbeat.interval.ms", "500");
         }
         // Kafka's successor waits for the session of a killed consumer.
-        if (caseOf(one).plugin() != TwinCase.Plugin.SOURCE && caseOf(one).action() == TwinCase.Action.KILL) {
+        if (!caseOf(one).plugin().isSource() && caseOf(one).action() == TwinCase.Action.KILL) {
             config.put("consumer.override.session.timeout.ms", "10000");
         }
         return config;

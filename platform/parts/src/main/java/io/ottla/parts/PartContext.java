@@ -26,6 +26,9 @@ public interface PartContext {
     /** The node's values for a group of settings, by their names without the prefix. */
     AbstractConfig settings(SettingGroup group);
 
+    /** The node's settings whose names begin with {@code config.providers}. */
+    Map<String, String> configProviders();
+
     /** Creates the part's Kafka clients. They act as the node; use {@link ClusterClients#as} for a caller's request. */
     ClusterClients clients();
 

@@ -212,6 +212,13 @@ public final class NodeParts {
         }
 
         @Override
+        public Map<String, String> configProviders() {
+            Map<String, String> providers = new HashMap<>(settings.given());
+            providers.keySet().removeIf(name -> !name.startsWith("config.providers"));
+            return providers;
+        }
+
+        @Override
         public AbstractConfig settings(SettingGroup group) {
             return group.read(settings.given());
         }

@@ -50,6 +50,13 @@ public final class SinkProgress<P> {
                 .allMatch(last -> last.getValue() < committed.getOrDefault(last.getKey(), 0L));
     }
 
+    /** The offsets from the committed ones to the last records that the task has accepted. */
+    public long uncommitted() {
+        return accepted.entrySet().stream()
+                .mapToLong(last -> Math.max(0, last.getValue() + 1 - committed.getOrDefault(last.getKey(), 0L)))
+                .sum();
+    }
+
     /** The next offset to deliver in each assigned partition. */
     public Map<P, Long> delivered() {
         return new HashMap<>(delivered);

@@ -3,6 +3,7 @@ package io.ottla.parts.worker;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a child JVM with this JVM's class path and standard error. Secrets reach it by its {@link Pipe}, where other
+ * One run of a child JVM with this JVM's class path and log. Secrets reach it by its {@link Pipe}, where other
  * users cannot see them. The kernel closes that pipe when the node ends, even by {@code kill -9}, and the child must then
  * exit. A child that stays silent for too long is killed. Thread-safe.
  */
@@ -26,10 +27,6 @@ public final class ChildJvm {
 
     /** Silence is counted in checks, so that a pause of the node itself does not count against the child. */
     private static final int CHECKS_PER_LIMIT = 60;
-
-    /** The node's class archive and compiler settings shorten a child's start too. A child runs the same native codecs. */
-    private static final String INHERITED_OPTIONS =
-            "-XX:(SharedArchiveFile|Tier|-UsePerfData|\\+UnlockDiagnostic|GCLockerRetry).*";
 
     private static final int MAX_FIRST_WORDS = 500;
 
@@ -115,10 +112,10 @@ public final class ChildJvm {
     }
 
     private void copyErrors() {
-        try (BufferedReader lines = process.errorReader()) {
+        try (BufferedReader lines = process.errorReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                System.err.println(line);
-                if (!spoke && firstWords.length() < MAX_FIRST_WORDS && !line.startsWith("\t")) {
+                boolean isEvent = ChildLog.take(command.name(), line);
+                if (!isEvent && !spoke && firstWords.length() < MAX_FIRST_WORDS && !line.startsWith("\t")) {
                     String words = firstWords + " " + line;
                     firstWords = words.substring(0, Math.min(words.length(), MAX_FIRST_WORDS));
                 }
@@ -203,14 +200,17 @@ public final class ChildJvm {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 System.getProperty("java.class.path")));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.matches(INHERITED_OPTIONS))
-                .forEach(words::add);
+        InheritedOptions inherited = InheritedOptions.of(
+                ManagementFactory.getRuntimeMXBean().getInputArguments(),
+                Runtime.version().feature());
+        words.addAll(inherited.options());
+        words.add(ChildLog.OPTION);
         words.addAll(command.options());
         words.add(command.mainClass());
         ProcessBuilder builder = new ProcessBuilder(words);
         // These hold the node's heap size, agents and debug ports.
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        builder.environment().putAll(inherited.environment());
         return builder.start();
     }
 }

@@ -66,6 +66,7 @@ public final class Pipe {
      * {@link NameCache}.
      */
     public static Pipe toNode() {
+        InheritedOptions.takePasswords();
         NameCache.shorten();
         InputStream in = System.in;
         System.setIn(InputStream.nullInputStream());
