@@ -84,7 +84,7 @@ class IcebergIT {
                     .properties()
                     .forEach(setting ->
                             config.put(setting.getKey(), setting.getValue().asText()));
-            api.create(SINK, FileCopy.plus(config, "iceberg.connect.group-id=other", "ottla.stall.ms=3000"));
+            api.create(SINK, FileCopy.plus(config, "iceberg.connect.group-id=other", "ottla.stall.ms=5000"));
             await().atMost(ClusterOfProcesses.WITHIN).until(() -> {
                 database.sql("UPDATE orders SET item = item || '.' WHERE id = 2");
                 return api.task(SINK).path("stalled").path("reason").asText().contains("offsets stand still");
