@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -68,7 +69,8 @@ class RestartResultsTest extends OnCluster {
         start(counting.get());
         await(() -> committed(id) == 4);
 
-        assertThat(results).containsExactly("a1", "b1");
+        // The sliding window of the last record ends with it.
+        assertThat(results).isEqualTo(kind.equals("sliding") ? List.of("a1", "b1", "c1") : List.of("a1", "b1"));
     }
 
     private static KTable<Windowed<String>, Long> windowed(KGroupedStream<String, String> groups, String kind) {
@@ -109,6 +111,35 @@ class RestartResultsTest extends OnCluster {
         await(() -> committed(id) == 3);
 
         assertThat(results).containsExactly("a1", "a2");
+    }
+
+    /** So does a link whose mirror lacks the group's last records. */
+    @Test
+    void recordsThatAreReadAgainAreNotLateIfTheOffsetWasLoweredWithItsMetadata() {
+        Supplier<StreamsBuilder> counting = () -> {
+            StreamsBuilder builder = new StreamsBuilder();
+            windowed(builder.<String, String>stream(id).groupByKey(TEXTS), "tumbling")
+                    .toStream()
+                    .foreach((window, count) -> results.add(window.key()));
+            return builder;
+        };
+        send("a", 100);
+        send("b", 5_000);
+        KafkaStreams first = start(counting.get());
+        await(() -> committed(id) == 2);
+        first.close();
+        TopicPartition input = new TopicPartition(id, 0);
+        Brokers.await(admin.alterConsumerGroupOffsets(
+                        id,
+                        Map.of(
+                                input,
+                                new OffsetAndMetadata(0, commits().get(input).metadata())))
+                .all());
+
+        start(counting.get());
+        await(() -> committed(id) == 2);
+
+        assertThat(results).containsExactly("a", "b", "a", "b");
     }
 
     private void send(String key, long ms) {

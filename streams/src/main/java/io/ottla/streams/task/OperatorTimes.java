@@ -12,6 +12,9 @@ public final class OperatorTimes {
     /** No store's name begins with it. */
     private static final String PREFIX = "@";
 
+    /** The offset with which the times were committed. */
+    private static final String OFFSET = PREFIX + "offset";
+
     /** More would take too much of the 4 KiB that brokers allow for an offset's metadata by default. */
     private static final int MAX_ENTRIES = 48;
 
@@ -28,6 +31,7 @@ public final class OperatorTimes {
     }
 
     private final Map<String, Time> times = new TreeMap<>();
+    private boolean rewound;
 
     /** The time of a node that writes this store. A version that renames either begins anew. */
     public Time of(String node, String store) {
@@ -40,22 +44,31 @@ public final class OperatorTimes {
         return times.computeIfAbsent(name, unused -> new Time());
     }
 
-    /** Takes its own entries out of a commit's progress. */
-    void takeFrom(Map<String, Long> progress) {
+    /**
+     * Takes its own entries out of a commit's progress. A link or a restore may have lowered the offset and kept the metadata. The
+     * records that are then read again would be late, so no time counts.
+     */
+    void takeFrom(Map<String, Long> progress, long committedOffset) {
+        rewound |= committedOffset < progress.getOrDefault(OFFSET, 0L);
+        progress.remove(OFFSET);
         progress.forEach((name, ms) -> {
             if (name.startsWith(PREFIX)) {
                 named(name).advance(ms);
             }
         });
         progress.keySet().removeAll(times.keySet());
+        if (rewound) {
+            times.values().forEach(time -> time.ms = -1);
+        }
     }
 
-    /** The progress to commit. */
-    Map<String, Long> addedTo(Map<String, Long> progress) {
+    /** The progress to commit with this offset. */
+    Map<String, Long> addedTo(Map<String, Long> progress, long offset) {
         Map<String, Long> all = new HashMap<>(progress);
         times.forEach((name, time) -> {
             if (time.used && time.ms >= 0 && all.size() < MAX_ENTRIES) {
                 all.put(name, time.ms);
+                all.put(OFFSET, offset);
             }
         });
         return all;
@@ -63,5 +76,6 @@ public final class OperatorTimes {
 
     void clear() {
         times.clear();
+        rewound = false;
     }
 }

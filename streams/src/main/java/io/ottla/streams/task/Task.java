@@ -136,10 +136,10 @@ public final class Task {
         context.afterCommit().forEach(Runnable::run);
     }
 
-    /** Continues from the metadata of a committed offset. */
-    public void resume(TopicPartition partition, String metadata) {
-        long time = OffsetMetadata.decode(metadata, context.progress);
-        context.times.takeFrom(context.progress);
+    /** Continues from a committed offset, by its metadata. */
+    public void resume(TopicPartition partition, OffsetAndMetadata commit) {
+        long time = OffsetMetadata.decode(commit.metadata(), context.progress);
+        context.times.takeFrom(context.progress, commit.offset());
         input(partition).partitionTime = time;
         context.streamTime = Math.max(context.streamTime, time);
     }
@@ -320,7 +320,6 @@ public final class Task {
     /** The offset behind the last processed or dropped record of each input that has one. */
     public Map<TopicPartition, OffsetAndMetadata> offsets() {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        Map<String, Long> progress = context.times.addedTo(context.progress);
         inputs.forEach((partition, input) -> {
             if (input.nextOffset >= 0) {
                 offsets.put(
@@ -328,7 +327,9 @@ public final class Task {
                         new OffsetAndMetadata(
                                 input.nextOffset,
                                 input.leaderEpoch,
-                                OffsetMetadata.encode(input.partitionTime, progress)));
+                                OffsetMetadata.encode(
+                                        input.partitionTime,
+                                        context.times.addedTo(context.progress, input.nextOffset))));
             }
         });
         return offsets;

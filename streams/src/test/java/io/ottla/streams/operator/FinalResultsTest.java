@@ -123,11 +123,12 @@ class FinalResultsTest {
                     next.task.keepWindowsFor(commits.values());
                     next.restore("counts", killed);
                 }
-                commits.forEach((input, commit) -> next.task.resume(input, commit.metadata()));
+                commits.forEach(next.task::resume);
                 next.task.start();
                 replay(next);
-                // The two replayed records count twice. The one before the commit is not lost.
-                assertThat(next.output()).first().isEqualTo("[k@600000/660000]=5");
+                // The changelog has the two replayed records already, and the files do not. The one before the commit
+                // is not lost.
+                assertThat(next.output()).first().isEqualTo("[k@600000/660000]=" + (keepsFiles ? 3 : 5));
             }
         }
     }

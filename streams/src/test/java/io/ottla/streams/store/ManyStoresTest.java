@@ -35,7 +35,7 @@ class ManyStoresTest {
                             public void process(Record<Object, Object> record) {}
                         },
                         names);
-        return RunningTask.start(builder, folder, Map.of());
+        return RunningTask.start(builder, folder, Map.of("enable.transactional.statestores", false));
     }
 
     private static void put(RunningTask task, int store, int key, int bytes) {

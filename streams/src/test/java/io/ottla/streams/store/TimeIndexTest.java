@@ -108,7 +108,7 @@ class TimeIndexTest {
     }
 
     @Test
-    void aSessionThatGrowsKeepsOneEntry() {
+    void aSessionThatGrowsAddsNoEntry() {
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream("in")
                 .groupByKey()
@@ -117,10 +117,14 @@ class TimeIndexTest {
                 .count(Materialized.<String, Long, SessionStore<Bytes, byte[]>>as("s")
                         .withRetention(Duration.ofDays(7)));
         try (RunningTask task = RunningTask.start(builder, folder, Map.of())) {
-            IntStream.range(0, 1_000).forEach(time -> task.pipe("in", "k", "v", time));
+            ByteStore store = (ByteStore) task.<TypedSessionStore<?, ?>>store("s").inner;
+            IntStream.range(0, 100).forEach(time -> task.pipe("in", "k", "v", time));
+            // The index also lists what the open transaction had deleted when the index was made.
+            int atFirst = indexed(store);
 
-            assertThat(indexed((ByteStore) task.<TypedSessionStore<?, ?>>store("s").inner))
-                    .isOne();
+            IntStream.range(100, 1_000).forEach(time -> task.pipe("in", "k", "v", time));
+
+            assertThat(indexed(store)).isEqualTo(atFirst).isBetween(1, 20);
         }
     }
 

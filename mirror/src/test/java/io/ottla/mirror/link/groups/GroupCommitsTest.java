@@ -67,7 +67,7 @@ class GroupCommitsTest {
         GroupCommits afterTheReset = commits(at(90), at(10));
 
         assertThat(afterTheReset.changes()).isEmpty();
-        assertThat(afterTheReset.behind().values()).containsExactly(Set.of("billing"));
+        assertThat(afterTheReset.behind()).isEqualTo(Map.of("moved", Set.of("billing"), "waiting", Set.of("billing")));
         assertThat(commits(at(91), at(10)).changes()).isEqualTo(Map.of("billing", at(91)));
     }
 

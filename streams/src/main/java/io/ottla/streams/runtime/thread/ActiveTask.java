@@ -124,7 +124,7 @@ final class ActiveTask implements TaskMetadata {
             return;
         }
         if (restorer.restored(local)) {
-            offsets.committed().forEach((input, offset) -> local.core().resume(input, offset.metadata()));
+            offsets.committed().forEach(local.core()::resume);
             ran = true;
             changed = true;
             local.start();
