@@ -63,6 +63,11 @@ final class Failures {
     }
 
     private StoreException notSent(Exception failure) {
+        Optional<Throwable> ofRole =
+                causes(failure).filter(ChosenRole.Unavailable.class::isInstance).findFirst();
+        if (ofRole.isPresent()) {
+            return because(Kind.UNAVAILABLE, String.valueOf(ofRole.get().getMessage()));
+        }
         return String.valueOf(failure.getMessage()).contains("credentials")
                 ? because(Kind.REFUSED, "the AWS SDK has found no credentials; check " + CREDENTIALS)
                 : because(Kind.REFUSED, "the AWS SDK refuses the address; check " + URL + " and " + ENDPOINT);

@@ -14,6 +14,8 @@ record PutOptions(Optional<String> encryption, Optional<String> kmsKey, Optional
     static final String KMS_KEY = "ottla.tier.s3.sse.kms.key.id";
     static final String STORAGE_CLASS = "ottla.tier.s3.storage.class";
 
+    private static final long LEAST_BILLED_BYTES = 128 << 10;
+
     /** A GET fails for objects of these classes. */
     private static final Set<String> ARCHIVES = Set.of("GLACIER", "DEEP_ARCHIVE");
 
@@ -38,10 +40,12 @@ record PutOptions(Optional<String> encryption, Optional<String> kmsKey, Optional
         return new PutOptions(encryption, kmsKey, storageClass);
     }
 
-    /** Only records get the class. The other objects are small or short-lived, and colder classes bill a least size and time. */
-    void addTo(PutObjectRequest.Builder request, String key) {
+    /** Only large objects with records get the class. The other objects are small or short-lived, and colder classes bill a least size and time. */
+    void addTo(PutObjectRequest.Builder request, String key, long bytes) {
         encryption.ifPresent(request::serverSideEncryption);
         kmsKey.ifPresent(request::ssekmsKeyId);
-        storageClass.filter(name -> Keys.isPiece(key)).ifPresent(request::storageClass);
+        storageClass
+                .filter(name -> Keys.isPiece(key) && bytes >= LEAST_BILLED_BYTES)
+                .ifPresent(request::storageClass);
     }
 }

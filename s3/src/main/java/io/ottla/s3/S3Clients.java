@@ -41,6 +41,8 @@ final class S3Clients {
     /** AWS closes a connection after 20 s without use. */
     private static final Duration IDLE_MAX = Duration.ofSeconds(10);
 
+    private static final long ASKS_FIRST_FROM_BYTES = 1 << 20;
+
     private S3Clients() {}
 
     static S3Client s3(S3Settings where, AwsCredentialsProvider credentials, SdkHttpClient http) {
@@ -62,7 +64,10 @@ final class S3Clients {
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false)
-                        .expectContinueEnabled(false)
+                        // S3 may refuse an upload early and close, and the client would then see only a broken
+                        // connection.
+                        .expectContinueEnabled(true)
+                        .expectContinueThresholdInBytes(ASKS_FIRST_FROM_BYTES)
                         .profileFile(noProfiles))
                 .overrideConfiguration(client ->
                         client.retryStrategy(AwsRetryStrategy.doNotRetry()).defaultProfileFile(noProfiles))
@@ -93,7 +98,8 @@ final class S3Clients {
 
     static AwsCredentialsProvider credentials(BrokerSettings settings) throws StoreException {
         if (settings.getString(S3Settings.CREDENTIALS).strip().equalsIgnoreCase("chain")) {
-            return DefaultCredentialsProvider.builder().build();
+            return ChosenRole.ofEnvironment()
+                    .orElseGet(() -> DefaultCredentialsProvider.builder().build());
         }
         return new AccessKeys(settings, Uptime::ms);
     }

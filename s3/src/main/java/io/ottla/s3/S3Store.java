@@ -75,7 +75,7 @@ public final class S3Store implements ObjectStore {
         Failures failures = new Failures(where, "write", key);
         PutObjectRequest.Builder request =
                 PutObjectRequest.builder().bucket(where.bucket()).key(where.object(key));
-        where.puts().addTo(request, key);
+        where.puts().addTo(request, key, content.length());
         try (Upload upload = new Upload(content)) {
             request.contentMD5(upload.md5());
             try (Exchanges.Exchange exchange = exchanges.begin(failures)) {

@@ -341,12 +341,68 @@ class S3FaultsTest {
                 PutOptions.STORAGE_CLASS,
                 "standard_ia");
 
-        store.put("d/a.0.log", BYTES);
-        store.put("m/a", BYTES);
-        open(plain).put("d/a.0.log", BYTES);
+        Content large = Content.of(new byte[128 << 10]);
+        store.put("d/a.0.log", large);
+        store.put("m/a", large);
+        store.put("d/a.1.log", BYTES);
+        open(plain).put("d/a.0.log", large);
 
         assertThat(seen)
-                .containsExactly("aws:kms", "alias/a", "STANDARD_IA", "aws:kms", "alias/a", null, null, null, null);
+                .containsExactly(
+                        "aws:kms",
+                        "alias/a",
+                        "STANDARD_IA",
+                        "aws:kms",
+                        "alias/a",
+                        null,
+                        "aws:kms",
+                        "alias/a",
+                        null,
+                        null,
+                        null,
+                        null);
+    }
+
+    @Test
+    void aLargeUploadAsksBeforeItSends() throws IOException {
+        List<String> seen = new CopyOnWriteArrayList<>();
+        plain.answer(200, "", "ETag", "\"1\"");
+        HttpHandler answer = plain.handler;
+        plain.handler = exchange -> {
+            seen.add(exchange.getRequestHeaders().getFirst("Expect"));
+            answer.handle(exchange);
+        };
+
+        open(plain).put("d/a.0.log", Content.of(new byte[2 << 20]));
+        open(plain).put("m/a", BYTES);
+
+        assertThat(seen).containsExactly("100-continue", null);
+    }
+
+    @Test
+    void aPodsRoleThatFailsIsAnOutageAndNoOtherRoleStandsIn() throws IOException {
+        Map<String, String> pod = Map.of(
+                "aws.webIdentityTokenFile",
+                dir.resolve("no-token").toString(),
+                "aws.roleArn",
+                "arn:aws:iam::123456789012:role/ottla",
+                "aws.region",
+                "eu-west-1",
+                "aws.endpointUrlSts",
+                plain.endpoint());
+        pod.forEach(System::setProperty);
+        try {
+            ObjectStore store =
+                    open(plain, S3Settings.CREDENTIALS, "chain", S3Settings.ACCESS_KEY, "", S3Settings.SECRET_KEY, "");
+
+            assertThatThrownBy(() -> store.put("m/a", BYTES))
+                    .hasMessageContainingAll("web identity", "no-token")
+                    .isInstanceOfSatisfying(
+                            StoreException.class,
+                            failure -> assertThat(failure.kind()).isEqualTo(StoreException.Kind.UNAVAILABLE));
+        } finally {
+            pod.keySet().forEach(System::clearProperty);
+        }
     }
 
     @Test
