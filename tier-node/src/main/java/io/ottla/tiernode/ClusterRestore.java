@@ -301,6 +301,9 @@ record ClusterRestore(
             return;
         }
         lost.tell(job, backup.backup().isPresent());
+        if (backup.backup().isPresent() && !context.backsUp()) {
+            job.note("cluster", from, "it had a backup, and this cluster has none: set ottla.backup.enable=true");
+        }
         job.note(
                 "state",
                 "",

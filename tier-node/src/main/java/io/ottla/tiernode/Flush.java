@@ -4,6 +4,8 @@ import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.actors.metadata.tier.TopicBackup;
 import io.ottla.actors.time.Uptime;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.restore.PartitionCheck;
@@ -89,12 +91,31 @@ record Flush(TierContext context, StatusCollector statuses, Optional<String> top
                     "",
                     "the store has nothing of " + Job.count(untiered, context.backsUp() ? "topic" : "untiered topic"));
         }
+        image.topics().all().stream()
+                .filter(one -> topic.map(one.name()::equals).orElse(true))
+                .forEach(one -> requireOwnCopy(job, image.tiers(), one, keys));
         StateSaver.save(context, store, keys);
         job.did(
                 "state",
                 "",
                 "offsets, schemas, quotas" + (context.backsUp() ? ", ACLs, settings and links" : " and ACLs")
                         + " are saved");
+    }
+
+    /** An operator deletes a lost cluster's folder after a flush, so that must not be the only copy of a topic (safety rule D6). */
+    private void requireOwnCopy(Job job, TiersImage tiers, TopicImage one, Keys keys) {
+        TopicBackup backup = tiers.backup(one.id());
+        boolean isOfAnother = backup.origin()
+                .filter(origin -> !origin.folder().startsWith(keys.clusterId() + "/"))
+                .isPresent();
+        if (!backup.loads().isEmpty()) {
+            job.fail("topic", one.name(), "it still loads its records from the store");
+        } else if (isOfAnother && !context.backsUp() && !context.isTiered(one)) {
+            job.fail(
+                    "topic",
+                    one.name(),
+                    "its only copy is in the folder that it was restored from; set ottla.backup.enable=true, and flush again");
+        }
     }
 
     /** A pointer says what was put. Only a listing shows what is there. */

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -126,9 +125,10 @@ record OffsetRestore(
         Set<String> fromStart = new TreeSet<>();
         for (StatePart.Offset one : missing) {
             TierPointer log = restored.getOrDefault(partition(one), TierPointer.NONE);
-            OptionalLong earlier = rewinding.of(group, one);
+            Optional<StatePart.Offset> earlier = rewinding.of(group, one);
             // Without an offset in the log, a consumer would by default begin at its end.
-            long offset = Math.max(earlier.orElse(0), Math.min(one.offset(), log.start()));
+            long offset =
+                    Math.max(earlier.map(StatePart.Offset::offset).orElse(0L), Math.min(one.offset(), log.start()));
             if (offset < log.start()) {
                 if (earlier.isPresent() && !one.topic().endsWith(RestorePoint.REPARTITION)) {
                     notes.add("it may not have read the offsets " + offset + " to " + (log.start() - 1) + " of "
@@ -142,7 +142,12 @@ record OffsetRestore(
                 notes.add("its offset in " + partition(one) + " falls from " + offset + " to the log's end, "
                         + log.next());
             }
-            offsets.put(partition(one), new OffsetAndMetadata(Math.min(offset, log.next()), one.metadata()));
+            long committed = Math.min(offset, log.next());
+            // Streams notes there which windows it has emitted, so metadata holds only for its own offset.
+            String metadata = earlier.filter(saved -> saved.offset() == committed)
+                    .map(StatePart.Offset::metadata)
+                    .orElse("");
+            offsets.put(partition(one), new OffsetAndMetadata(committed, metadata));
         }
         if (job.executes) {
             commit(group, offsets);
@@ -166,7 +171,7 @@ record OffsetRestore(
         List<String> later = new ArrayList<>();
         for (StatePart.Offset one : wanted) {
             OffsetAndMetadata kept = present.get(partition(one));
-            long saved = rewinding.of(group, one).orElse(0);
+            long saved = rewinding.of(group, one).map(StatePart.Offset::offset).orElse(0L);
             if (kept != null && kept.offset() > saved) {
                 later.add(kept.offset() + " in " + partition(one) + " instead of " + saved);
             }

@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
@@ -74,8 +73,11 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
 
     /** Takes saved offsets back. */
     interface Rewinding {
-        /** The offset from which the group skips no work; empty if it had none there yet, so that it must read all. */
-        OptionalLong of(StatePart.Group group, StatePart.Offset newest);
+        /**
+         * The offset from which the group skips no work, with the metadata of the same state. Empty if it had none there yet, so that it
+         * must read all.
+         */
+        Optional<StatePart.Offset> of(StatePart.Group group, StatePart.Offset newest);
     }
 
     /**
@@ -104,7 +106,8 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
         }
         Map<List<Object>, Long> read = new HashMap<>();
         visitOffsets(
-                stored.get(0), (place, offset) -> read.merge(List.of(place.get(1), place.get(3)), offset, Math::max));
+                stored.get(0),
+                (place, one) -> read.merge(List.of(one.topic(), one.partition()), one.offset(), Math::max));
         for (Saved state : stored) {
             if (purged.stream().noneMatch(topic -> isUnderWay(state, topic, read))) {
                 return Optional.of(state);
@@ -157,7 +160,7 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
     /** The same from a {@link #chosen} state. */
     Rewinding rewinding(Job job, Optional<Saved> stored) throws IOException {
         if (saved.isEmpty() || stored.equals(Optional.of(saved.get(0)))) {
-            return (group, newest) -> OptionalLong.of(newest.offset());
+            return (group, newest) -> Optional.of(newest);
         }
         Saved chosen = stored.orElse(saved.get(saved.size() - 1));
         job.note(
@@ -168,26 +171,24 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
                         + (stored.isPresent()
                                 ? ", because the store lacks later records. They repeat work, and skip none"
                                 : ", the oldest that the store has. It lacks records from before then, so reset the groups that wrote those"));
-        Map<List<Object>, Long> least = new HashMap<>();
+        Map<List<Object>, StatePart.Offset> least = new HashMap<>();
         visitOffsets(chosen, least::put);
         // A group that was reset since then had that work still to do.
         for (Saved later : saved.subList(0, saved.indexOf(chosen))) {
             visitOffsets(
-                    later, (place, offset) -> least.computeIfPresent(place, (same, known) -> Math.min(known, offset)));
+                    later,
+                    (place, one) -> least.computeIfPresent(
+                            place, (same, known) -> one.offset() < known.offset() ? one : known));
         }
-        return (group, newest) -> {
-            Long offset = least.get(place(group, newest));
-            return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
-        };
+        return (group, newest) -> Optional.ofNullable(least.get(place(group, newest)));
     }
 
-    private void visitOffsets(Saved state, BiConsumer<List<Object>, Long> visitor) throws IOException {
+    private void visitOffsets(Saved state, BiConsumer<List<Object>, StatePart.Offset> visitor) throws IOException {
         states.visit(
                 state.index(),
                 StateIndex.Kind.GROUPS,
                 part -> part.groups()
-                        .forEach(group ->
-                                group.offsets().forEach(one -> visitor.accept(place(group, one), one.offset()))));
+                        .forEach(group -> group.offsets().forEach(one -> visitor.accept(place(group, one), one))));
     }
 
     private static List<Object> place(StatePart.Group group, StatePart.Offset offset) {

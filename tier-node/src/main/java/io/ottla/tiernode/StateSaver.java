@@ -8,6 +8,7 @@ import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.actors.metadata.tier.TiersImage;
@@ -42,7 +43,8 @@ import org.apache.kafka.common.internals.Topic;
 
 /**
  * Saves the cluster's state in the store while a topic is tiered or the backup is on. The first broker that has found the store does it at an
- * interval. The leader of the registry's topic does it after each change there, because records name their schemas. Two may overlap.
+ * interval. The leader of the registry's topic does it after each change there, because records name their schemas.
+ * With a backup, a change of users, ACLs or quotas is saved soon too. Two may overlap.
  * Thread-safe.
  */
 final class StateSaver implements WarningSource {
@@ -64,6 +66,7 @@ final class StateSaver implements WarningSource {
 
     private final TierContext context;
     private long savedSchemasEnd;
+    private List<Object> savedAccess = List.of();
     private long pauseMs;
     private long waitingSinceMs = Uptime.ms();
     private boolean saved;
@@ -94,7 +97,10 @@ final class StateSaver implements WarningSource {
         long intervalMs = context.broker().settings().get().getLong(INTERVAL);
         long waitedMs = Uptime.ms() - waitingSinceMs;
         long soonMs = Math.min(intervalMs, SOON_MS);
-        boolean changed = schemasEnd > 0 && schemasEnd != savedSchemasEnd;
+        SecurityImage security = context.image().security();
+        List<Object> access = List.of(security.users(), security.acls(), security.quotas());
+        boolean changed = (schemasEnd > 0 && schemasEnd != savedSchemasEnd)
+                || (isFirst && saved && context.backsUp() && !access.equals(savedAccess));
         if ((isFirst && waitedMs >= (saved ? intervalMs : soonMs))
                 || (forgotSchemas && waitedMs >= soonMs)
                 || (changed && waitedMs >= (failure.isEmpty() ? pauseMs : soonMs))) {
@@ -103,6 +109,7 @@ final class StateSaver implements WarningSource {
                     .onStore((store, keys) -> save(context, store, keys))
                     .whenComplete((forgot, thrown) -> ended(
                             schemasEnd,
+                            access,
                             Boolean.TRUE.equals(forgot),
                             Optional.ofNullable(thrown).map(TierContext::reason)));
         }
@@ -233,10 +240,11 @@ final class StateSaver implements WarningSource {
                 && !topic.name().equals(RegistrySettings.TOPIC);
     }
 
-    private synchronized void ended(long schemasEnd, boolean forgot, Optional<String> reason) {
+    private synchronized void ended(long schemasEnd, List<Object> access, boolean forgot, Optional<String> reason) {
         forgotSchemas = reason.isEmpty() ? forgot : forgotSchemas;
         pauseMs = Math.min(SOON_MS, PAUSE_PER_SAVING * (Uptime.ms() - runningSinceMs.orElseThrow()));
         savedSchemasEnd = reason.isEmpty() ? schemasEnd : savedSchemasEnd;
+        savedAccess = reason.isEmpty() ? access : savedAccess;
         runningSinceMs = OptionalLong.empty();
         waitingSinceMs = Uptime.ms();
         saved = reason.isEmpty();

@@ -57,9 +57,11 @@ class RestorePointTest {
 
             for (int job = 0; job < JOBS; job++) {
                 StatePart.Group group = group(job, done[job]);
-                assertThat(rewinding.of(group, group.offsets().get(0)).orElse(0))
+                assertThat(rewinding.of(group, group.offsets().get(0)))
                         .as("seed %d, job %d", seed, job)
-                        .isEqualTo(history.get(whole - 1)[job]);
+                        .isEqualTo(group(job, history.get(whole - 1)[job]).offsets().stream()
+                                .filter(saved -> saved.offset() > 0)
+                                .findAny());
             }
         }
     }
@@ -98,6 +100,9 @@ class RestorePointTest {
 
     private static StatePart.Group group(int job, long offset) {
         return new StatePart.Group(
-                "job" + job, false, List.of(new StatePart.Offset("in", Optional.empty(), 0, offset, "")), Map.of());
+                "job" + job,
+                false,
+                List.of(new StatePart.Offset("in", Optional.empty(), 0, offset, "emitted up to " + offset)),
+                Map.of());
     }
 }

@@ -31,9 +31,11 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -421,6 +423,58 @@ class WholeBackupTest {
             assertThat(fresh.offset("app", "rows")).isEqualTo(10);
             assertThat(fresh.offset("slow", "short")).isEqualTo(6);
             assertThat(fresh.read("my-offsets")).hasSize(2).anyMatch(one -> one.endsWith("{\"row\":10}"));
+        }
+    }
+
+    @Test
+    void aLostLogIsFilledFromItsCopyUnlessAnOperatorGivesThatUp() throws Exception {
+        Path logs = folder.resolve("logs");
+        try (Site site = Site.of(nodes().set("log.dirs", logs.toString()).set("ottla.backup.interval.ms", "200"))) {
+            for (String topic : List.of("orders", "damaged")) {
+                site.create(topic, 1, Map.of());
+                site.cluster.send(topic, "first", "first of " + topic);
+                site.send(topic, 3_000);
+            }
+            site.tier(0, "flush");
+            List<String> orders = site.read("orders");
+            site.cluster.stopBroker(1);
+            for (String topic : List.of("orders", "damaged")) {
+                Utils.delete(logs.resolve(topic + "-0").toFile());
+            }
+            for (Path object : files(store(), "")) {
+                if (has(object, "first of damaged")) {
+                    Files.delete(object);
+                }
+            }
+            site.cluster.startBroker(1);
+
+            await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+                site.admin.electLeaders(ElectionType.UNCLEAN, null).all().get();
+                assertThat(site.tier(0, "status")).contains("until it has loaded its backup");
+            });
+            assertThat(site.read("orders")).isEqualTo(orders);
+            assertThat(site.cluster.send("orders", "next", "record").offset()).isEqualTo(3_001);
+            site.tier(0, "flush --topic orders");
+            assertThat(site.tier(0, "undelete")).doesNotContain("orders");
+
+            site.set("ottla.backup.exclude", "damaged");
+            assertThat(site.cluster.send("damaged", "next", "record").offset()).isZero();
+        }
+    }
+
+    @Test
+    void aFlushFailsWhileARestoredTopicHasNoCopyOfItsOwn() throws Exception {
+        String restore;
+        try (Site old = Site.of(nodes().set("ottla.backup.key", KEY).set("ottla.tier.state.interval.ms", "3600000"))) {
+            restore = old.restore();
+            old.create("orders", 1, Map.of());
+            old.send("orders", 100);
+            old.tier(0, "flush");
+        }
+        try (Site fresh = Site.of(nodes().set("ottla.backup.key", KEY).set("ottla.backup.enable", "false"))) {
+            assertThat(fresh.tier(0, restore)).contains("it had a backup, and this cluster has none");
+
+            assertThat(fresh.tier(1, "flush")).contains("topic orders: its only copy is in the folder");
         }
     }
 

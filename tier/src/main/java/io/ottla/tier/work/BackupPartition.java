@@ -84,7 +84,9 @@ final class BackupPartition {
     void look(BackupTopic topic) {
         TopicBackup backup = host.image().tiers().backup(id.topicId());
         if (backup.load(id.partition())
-                .flatMap(load -> log().filter(log -> log.lastStableOffset() >= load.next()))
+                .filter(load -> isGivenUp(backup)
+                        || log().filter(log -> log.lastStableOffset() >= load.next())
+                                .isPresent())
                 .isPresent()) {
             ask(new TierChange.Loaded(id.topicId(), id.partition(), leaderEpoch));
         }
@@ -103,6 +105,14 @@ final class BackupPartition {
         status = copies || (!fits && topic.treatment() != BackupSettings.Treatment.TIERED)
                 ? Optional.of(new BackupStatus.Partition(id, 0, host.wallMs() - beganMs, blockage))
                 : Optional.empty();
+    }
+
+    /**
+     * A lost log that cannot be filled from its copy serves again once an operator has taken its topic out of the backup. A restored
+     * topic has no copy of its own at first, so it goes on loading.
+     */
+    private static boolean isGivenUp(TopicBackup backup) {
+        return backup.copy().isEmpty() && backup.origin().isEmpty();
     }
 
     /** A first copy, tiering and encryption do not wait. */

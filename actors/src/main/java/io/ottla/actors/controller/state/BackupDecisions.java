@@ -2,8 +2,10 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MirrorImage;
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.security.ScramKeys;
 import io.ottla.actors.metadata.security.SecurityEvent;
@@ -114,6 +116,29 @@ final class BackupDecisions {
             }
         }
         return events;
+    }
+
+    /** A new leader that has lost its log takes the records of its copy before it serves (safety rule D6). A mirror has its source. */
+    static List<MetadataEvent> refills(MetadataImage image, List<PartitionChange> elections) {
+        TiersImage tiers = image.tiers();
+        List<TierEvent> loads = new ArrayList<>();
+        for (PartitionChange election : elections) {
+            TopicImage topic = image.topics().topic(election.topicId()).orElseThrow();
+            int number = election.partition();
+            PartitionImage before = topic.partition(number).orElseThrow();
+            if (!before.hasLeader()
+                    && before.emptied().contains(election.leader())
+                    && !topic.mirrorState().mirrored()
+                    && tiers.backup(topic.id()).load(number).isEmpty()) {
+                tiers.storedAs(topic.id())
+                        .filter(copy -> !copy.equals(topic.id()))
+                        .map(copy -> tiers.topic(copy).pointer(number))
+                        .filter(pointer -> pointer.next() > 0)
+                        .ifPresent(pointer ->
+                                loads.add(new TierEvent.LoadChanged(topic.id(), number, Optional.of(pointer))));
+            }
+        }
+        return changed(loads);
     }
 
     static List<MetadataEvent> paused(MetadataImage image, Uuid topicId, TierChange.Mirror mirror) {

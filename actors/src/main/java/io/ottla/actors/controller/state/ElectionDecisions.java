@@ -10,6 +10,7 @@ import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.PartitionSweep;
 import io.ottla.actors.controller.state.partition.TopicPlace;
 import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
@@ -46,7 +47,9 @@ public final class ElectionDecisions {
         for (PartitionName name : new LinkedHashSet<>(wanted.partitions())) {
             results.add(elect(image, brokers, wanted, name, changes));
         }
-        return new Decision<>(PartitionSweep.event(changes), results);
+        List<MetadataEvent> events = new ArrayList<>(BackupDecisions.refills(image, changes));
+        events.addAll(PartitionSweep.event(changes));
+        return new Decision<>(events, results);
     }
 
     /** The partitions that need another leader. */
