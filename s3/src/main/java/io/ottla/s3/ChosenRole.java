@@ -50,6 +50,6 @@ record ChosenRole(String kind, AwsCredentialsProvider provider) implements AwsCr
 
     @Override
     public void close() {
-        IoUtils.closeIfCloseable(provider, null);
+        IoUtils.closeIfCloseableV2(provider, null);
     }
 }

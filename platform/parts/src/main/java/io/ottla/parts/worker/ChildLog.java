@@ -66,10 +66,11 @@ final class ChildLog {
                         LOGGERS + event.path("loggerName").asText())
                 .atLevel(level.matches("ERROR|WARN") ? Level.valueOf(level) : Level.INFO)
                 .addKeyValue("worker_thread", event.path("threadName").asText());
-        event.path("kvpList")
-                .forEach(pairs -> pairs.properties()
-                        .forEach(pair ->
-                                entry.addKeyValue(pair.getKey(), pair.getValue().asText())));
+        for (JsonNode pairs : event.path("kvpList")) {
+            for (var pair : pairs.properties()) {
+                entry = entry.addKeyValue(pair.getKey(), pair.getValue().asText());
+            }
+        }
         entry.setCause(Thrown.of(event.path("throwable")))
                 .log(event.path("formattedMessage").asText());
     }
