@@ -235,6 +235,9 @@ final class NodeStartup {
         NodeHttp.Started started = new NodeHttp(options, settings, advertised, clients, tiers)
                 .start(system, broker, security, health, checks, node.port().sockets(), metrics, http);
         Awaits.doneUnlessEnded(serving, system.getWhenTerminated());
+        if (!isBrokerless()) {
+            tiers.requireKeys();
+        }
         if (!secured) {
             security.start(Broker.of(broker));
         }

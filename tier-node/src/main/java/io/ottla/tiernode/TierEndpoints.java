@@ -8,10 +8,25 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.time.Uptime;
 import io.ottla.limits.AuditLog;
 import io.ottla.limits.Capability;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tier.work.BackupSettings;
+import io.ottla.tiernode.job.Execution;
+import io.ottla.tiernode.job.Job;
+import io.ottla.tiernode.job.TierContext;
+import io.ottla.tiernode.repair.StoreCheck;
+import io.ottla.tiernode.repair.StoreRepair;
+import io.ottla.tiernode.restore.KeptCopies;
+import io.ottla.tiernode.restore.Restore;
+import io.ottla.tiernode.restore.TopicTakeOver;
+import io.ottla.tiernode.restore.Wish;
+import io.ottla.tiernode.save.Flush;
+import io.ottla.tiernode.save.StateSaver;
+import io.ottla.tiernode.status.BackupRows;
+import io.ottla.tiernode.status.StatusCollector;
+import io.ottla.tiernode.status.TierStatus;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
@@ -47,7 +62,7 @@ final class TierEndpoints {
         this.context = context;
         peers = new PeerClient(
                 context.node().system(), context.node().peers(), context.node().peerTls());
-        statuses = new StatusCollector(context, peers.retrying(), saver);
+        statuses = new StatusCollector(context, peers.retrying(), () -> saver.trouble(Uptime.ms()));
     }
 
     List<Endpoint> all() {
@@ -99,12 +114,10 @@ final class TierEndpoints {
                                 .map(row -> seesCluster ? row : row.withoutReason())
                                 .toList(),
                         Optional.ofNullable(all.backup())
-                                .map(backup -> new TierStatus.Backup(
-                                        backup.wholeMs(),
-                                        backup.topics().stream()
-                                                .filter(row -> sees(call, row.topic()))
-                                                .map(row -> seesCluster ? row : row.withoutDetails())
-                                                .toList()))
+                                .map(backup -> backup.with(backup.topics().stream()
+                                        .filter(row -> sees(call, row.topic()))
+                                        .map(row -> seesCluster ? row : row.withoutDetails())
+                                        .toList()))
                                 .orElse(null))));
     }
 
@@ -151,17 +164,12 @@ final class TierEndpoints {
         if (inPlace ? from.isPresent() : from.isEmpty() && execute) {
             throw HttpError.of(400, "A restore needs either from or in_place");
         }
+        Wish wish = new Wish(
+                topic, inPlace || flag(call, "take_over"), flag(call, "all_offsets"), flag(call, "accept_loss"));
         Job.Work work = inPlace
-                ? new InPlaceRestore(context, statuses, topic, flag(call, "accept_loss"))
-                : from.<Job.Work>map(id -> new ClusterRestore(
-                                context,
-                                statuses,
-                                id,
-                                topic,
-                                flag(call, "take_over"),
-                                flag(call, "all_offsets"),
-                                flag(call, "accept_loss")))
-                        .orElse(ClusterRestore::listClusters);
+                ? Restore.inPlace(statuses, wish)
+                : from.<Job.Work>map(id -> Restore.ofCluster(statuses, id, wish))
+                        .orElse(Restore::listClusters);
         // The pointers of a topic with a thousand partitions are too large for a message between nodes.
         return begin(
                 call,
@@ -176,7 +184,7 @@ final class TierEndpoints {
                 call,
                 flag(call, "execute"),
                 context.broker().nodeId(),
-                new TopicTakeOver(context, from, call.query("topic"), flag(call, "stopped")));
+                new TopicTakeOver(from, call.query("topic"), flag(call, "stopped")));
     }
 
     private CompletionStage<HttpResponse> repair(Call call) {
@@ -206,8 +214,9 @@ final class TierEndpoints {
                 .ifPresent(name -> {
                     throw HttpError.of(400, "No topic may be named '" + name + "'");
                 });
-        KeptCopies kept = new KeptCopies(context, statuses, call.query("topic"), call.query("copy"));
-        Job.Work work = erases ? kept::erase : kept.undeletion(call.query("as"), flag(call, "accept_loss"));
+        KeptCopies kept = new KeptCopies(call.query("topic"), call.query("copy"));
+        Job.Work work =
+                erases ? kept::erase : Restore.ofKept(statuses, kept, call.query("as"), flag(call, "accept_loss"));
         return begin(
                 call,
                 execute,
@@ -250,12 +259,14 @@ final class TierEndpoints {
         admin.status().store().ifPresent(trouble -> {
             throw HttpError.of(503, "Node " + own + " cannot use the store: " + trouble.text());
         });
-        Job job = admit(new Job(own, call.caller(), executes));
+        Job job = admit(new Job(own, call.caller()));
         if (executes) {
             audit(call);
         }
         admin.onStore((store, keys) -> {
-                    work.run(job, store, keys);
+                    try (Execution execution = new Execution(context, job, store, executes)) {
+                        work.run(execution);
+                    }
                     return job;
                 })
                 .whenComplete((done, failure) -> job.finish(failure));

@@ -8,6 +8,8 @@ import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
 import io.ottla.protocol.Broker;
 import io.ottla.tier.TierAdmin;
+import io.ottla.tiernode.job.TierContext;
+import io.ottla.tiernode.save.StateSaver;
 import io.ottla.web.LazyRoutes;
 import io.ottla.web.endpoint.Endpoints;
 import io.ottla.web.health.AlwaysReady;

@@ -1,4 +1,4 @@
-/** The operator's side of tiered storage: status, check, restore, and the saving of the cluster's state. */
+/** The operator's side of tiered storage and the backup: the part, and its endpoints. */
 @NullMarked
 package io.ottla.tiernode;
 

@@ -23,12 +23,14 @@ import io.ottla.tier.read.TierReader;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
 import io.ottla.tier.store.StoreGate;
+import io.ottla.tier.work.BackupSettings;
 import io.ottla.tier.work.Lane;
 import io.ottla.tier.work.StoreBinding;
 import io.ottla.tier.work.TierWorker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
@@ -62,7 +64,8 @@ final class TierNode implements AutoCloseable {
                 gate::pause,
                 new Keys(node.node().clusterId()),
                 node.node().metadata()::image,
-                indexes);
+                indexes,
+                BackupSettings.of(settings.get()).keys());
         folder = new CacheFolder(
                 Disk.real(),
                 settings.get()
@@ -100,15 +103,12 @@ final class TierNode implements AutoCloseable {
                 new Comparison(indexes, indexes.catalog(pointer.manifest().orElseThrow()), log).firstDifference());
     }
 
-    CompletableFuture<Tiering.Loaded> load(TierPointer load, long offset) {
-        CompletableFuture<Tiering.Loaded> result = new CompletableFuture<>();
+    CompletableFuture<Optional<Tiering.Loaded>> load(TierPointer load, long offset, int lastEpoch) {
+        CompletableFuture<Optional<Tiering.Loaded>> result = new CompletableFuture<>();
         lanes.execute(Lane.LOAD, () -> {
             try {
                 if (!result.isDone()) {
-                    result.complete(new Loader(
-                                    binding.forReads(Priority.OPERATOR),
-                                    worker.backupSettings().key())
-                            .load(load, offset));
+                    result.complete(new Loader(binding.forReads(Priority.OPERATOR)).load(load, offset, lastEpoch));
                 }
             } catch (IOException | RuntimeException | OutOfMemoryError failure) {
                 result.completeExceptionally(new IOException(Reasons.of(failure), failure));

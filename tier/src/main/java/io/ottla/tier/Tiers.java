@@ -7,6 +7,7 @@ import io.ottla.actors.partition.Tiering;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
 import io.ottla.storage.RemoteLog;
+import io.ottla.tier.work.BackupSettings;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -47,6 +48,11 @@ public final class Tiers implements Tiering, AutoCloseable {
                 : CompletableFuture.completedFuture(null);
     }
 
+    /** Why this broker must not serve: records that only the store has need a key that it lacks. */
+    public Optional<String> missingKey() {
+        return BackupSettings.of(settings()).missingKey(node.node().metadata().image());
+    }
+
     private BrokerSettings settings() {
         return node.node().settings().get();
     }
@@ -84,8 +90,8 @@ public final class Tiers implements Tiering, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Loaded> load(TierPointer load, long offset) {
-        return started().load(load, offset);
+    public CompletableFuture<Optional<Loaded>> load(TierPointer load, long offset, int lastEpoch) {
+        return started().load(load, offset, lastEpoch);
     }
 
     @Override

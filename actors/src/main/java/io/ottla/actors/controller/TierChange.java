@@ -28,6 +28,8 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = TierChange.GiveWay.class, name = "give-way"),
     @JsonSubTypes.Type(value = TierChange.SwitchCopy.class, name = "copy"),
     @JsonSubTypes.Type(value = TierChange.Loaded.class, name = "loaded"),
+    @JsonSubTypes.Type(value = TierChange.Fill.class, name = "fill"),
+    @JsonSubTypes.Type(value = TierChange.Keep.class, name = "keep"),
     @JsonSubTypes.Type(value = TierChange.Erase.class, name = "erase"),
     @JsonSubTypes.Type(value = TierChange.RestoreUser.class, name = "user")
 })
@@ -132,6 +134,12 @@ public sealed interface TierChange {
 
     /** Says that the replicas in sync have what a partition was to load. From level 5. */
     record Loaded(Uuid topicId, int partition, int leaderEpoch) implements TierChange {}
+
+    /** Has a leader load what its log lacks of a copy, in an epoch above the copy's (safety rule D6). From level 6. */
+    record Fill(Uuid topicId, int partition, TierPointer copy, int highestEpoch) implements TierChange {}
+
+    /** Makes a folder of this cluster a kept copy, with the manifests that the metadata has forgotten. From level 6. */
+    record Keep(Uuid id) implements TierChange {}
 
     /** Lets the objects of a kept tombstone go. From level 5. */
     record Erase(Uuid id) implements TierChange {}

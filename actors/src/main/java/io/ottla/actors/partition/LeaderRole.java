@@ -119,7 +119,9 @@ abstract class LeaderRole extends OnlineReplica {
             return this;
         }
         if (epoch > leadership.leaderEpoch()
-                && (!continuesInEpochOf(lead) || log.tiered().needToLead(lead) != TierAlignment.Need.NOTHING)) {
+                && (!continuesInEpochOf(lead)
+                        || log.tiered().dueLoad(lead).isPresent()
+                        || log.tiered().needToLead(lead) != TierAlignment.Need.NOTHING)) {
             resign(Errors.NOT_LEADER_OR_FOLLOWER);
             return start(replica, log, lead);
         }

@@ -41,6 +41,9 @@ final class Rebuilding extends OnlineReplica {
     private int requests;
     private boolean pausing;
 
+    /** Whether the backup is known to continue the log. */
+    private boolean continued;
+
     /** The store's answer. {@code difference} is null unless the log was compared with the store. */
     record Answer(Handover handover, @Nullable OptionalLong difference) {}
 
@@ -52,7 +55,7 @@ final class Rebuilding extends OnlineReplica {
 
     /** The store has answered a request for batches of a backup, or has failed to. */
     record LoadAnswered(
-            CompletableFuture<Tiering.Loaded> request,
+            CompletableFuture<Optional<Tiering.Loaded>> request,
             @Nullable Throwable failure) implements Partition.Internal {}
 
     /** The request to the store with this number has timed out. */
@@ -125,9 +128,7 @@ final class Rebuilding extends OnlineReplica {
     }
 
     private Role proceed() {
-        log.load()
-                .filter(load -> role instanceof Partition.Lead && log.view().logEndOffset() < load.start())
-                .ifPresent(load -> log.restartAt(load.start()));
+        dueLoad().ifPresent(log.tiered()::beginLoad);
         Optional<TierPointer> load = dueLoad();
         if (load.isPresent()) {
             publish();
@@ -171,8 +172,12 @@ final class Rebuilding extends OnlineReplica {
     }
 
     private void askFor(TierPointer load) {
-        CompletableFuture<Tiering.Loaded> asked =
-                replica.replication().tiering().load(load, log.view().logEndOffset());
+        CompletableFuture<Optional<Tiering.Loaded>> asked = replica.replication()
+                .tiering()
+                .load(
+                        load,
+                        log.view().logEndOffset(),
+                        continued ? -1 : log.tiered().epochBelow(load.end()));
         request = asked;
         var unused = asked.whenComplete((answer, failure) -> replica.host().tell(new LoadAnswered(asked, failure)));
     }
@@ -184,10 +189,18 @@ final class Rebuilding extends OnlineReplica {
         request = null;
         Optional<TierPointer> load = dueLoad();
         Throwable failure = answer.failure();
+        if (failure == null && answer.request().join().isEmpty()) {
+            load.ifPresent(log.tiered()::giveUp);
+            return proceed();
+        }
+        continued |= failure == null;
         Optional<String> fault = failure != null
                 ? Optional.of(String.valueOf(Stages.unwrap(failure).getMessage()))
                 : load.flatMap(due -> log.tiered()
-                        .load((Partition.Lead) role, due, answer.request().join()));
+                        .load(
+                                (Partition.Lead) role,
+                                due,
+                                answer.request().join().orElseThrow()));
         log.flushes().startIfDue();
         if (fault.isPresent()) {
             return pause(fault.get());

@@ -24,6 +24,7 @@ final class TieredLog {
     private final Replica replica;
     private final ReplicaLog log;
     private Adoption adoption = Adoption.NONE;
+    private Optional<TierPointer> givenUp = Optional.empty();
 
     TieredLog(Replica replica, ReplicaLog log) {
         this.replica = replica;
@@ -129,8 +130,33 @@ final class TieredLog {
     /** What a new leader must still take from a backup: records, or the markers of the transactions that are open at its end. */
     Optional<TierPointer> dueLoad(Partition.Lead lead) {
         return log.load()
+                .filter(load -> !givenUp.equals(Optional.of(load)))
                 .filter(load -> log.view().logEndOffset() < load.next()
                         || (endsOwnTransactions(lead) && TierAlignment.hasOpenBelow(log.producers(), load.end())));
+    }
+
+    /** A log that ends below the backup's start begins there, unless it was written after the backup. */
+    void beginLoad(TierPointer load) {
+        if (log.view().logEndOffset() < load.start()) {
+            if (epochBelow(load.end()) > load.lastEpoch() && load.lastEpoch() >= 0) {
+                giveUp(load);
+            } else {
+                log.restartAt(load.start());
+            }
+        }
+    }
+
+    /** The leader epoch of the log's last record below this offset; -1 without one. */
+    int epochBelow(long offset) {
+        long last = Math.min(offset, log.view().logEndOffset()) - 1;
+        return last < log.view().logStartOffset()
+                ? -1
+                : log.view().epochOf(last).orElse(-1);
+    }
+
+    /** The log has other records than the backup, and keeps them. The backup keeps its own, and warns of them (safety rule D6). */
+    void giveUp(TierPointer load) {
+        givenUp = Optional.of(load);
     }
 
     /** Appends what was read of a backup, or ends its transactions. Returns why that has failed. */

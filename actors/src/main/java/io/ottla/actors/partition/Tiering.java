@@ -8,6 +8,7 @@ import io.ottla.storage.RemoteLog;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
@@ -54,13 +55,18 @@ public interface Tiering {
     /**
      * Some batches of a backup.
      *
-     * @param aborted the aborted transactions that began before the end of the load and touch these batches
+     * @param aborted at the end of the load, the aborted transactions that began before it and touch its last batches
      * @param arrivals when the cluster took the late records among them
      */
     record Loaded(ByteBuffer batches, List<AbortedTransaction> aborted, Arrivals arrivals) {}
 
-    /** Reads the next batches of a load, from the one with this offset on. At the load's end there are none, and the last ones' transactions. */
-    default CompletableFuture<Loaded> load(TierPointer load, long offset) {
+    /**
+     * Reads the next batches of a load, from the one with this offset on. At the load's end there are none, and the last ones' transactions.
+     * The result is empty if the log has other records than the backup.
+     *
+     * @param lastEpoch of the log's record before this offset, or before the load's end; -1 if it need not be compared
+     */
+    default CompletableFuture<Optional<Loaded>> load(TierPointer load, long offset, int lastEpoch) {
         return CompletableFuture.failedFuture(new IllegalStateException("this node has no store"));
     }
 

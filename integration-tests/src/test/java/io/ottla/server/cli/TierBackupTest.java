@@ -59,7 +59,7 @@ class TierBackupTest {
                 .next());
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    static void copy(Path from, Path to) throws IOException {
         for (Path file : files(from, "")) {
             Path target = to.resolve(from.relativize(file));
             Files.createDirectories(target.getParent());
@@ -140,6 +140,36 @@ class TierBackupTest {
             assertThat(setAside(logs, "idle")).isEmpty();
             assertThat(setAside(logs, "few")).containsAll(keys(10_000, 10_100));
             assertThat(setAside(logs, "many")).containsAll(keys(10_000, 15_010));
+        }
+    }
+
+    @Test
+    void olderFoldersThatStartAsTheyAreKeepTheOneUploadThatIsAhead() throws Exception {
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            TieredTopic audit =
+                    TieredTopic.create(cluster, admin, "audit", List.of(1)).write(0, 10);
+            Operator operator = new Operator(cluster);
+            operator.tier(1, 0, "flush");
+            Path data = logsOf(admin).getParent();
+            cluster.stopBroker(1);
+            copy(data, folder.resolve("backup"));
+            copy(store(), folder.resolve("store-then"));
+            cluster.startBroker(1);
+            audit.write(10, 20);
+            operator.tier(1, 0, "flush");
+            cluster.stopBroker(1);
+            Files.move(data, folder.resolve("lost"));
+            copy(folder.resolve("backup"), data);
+            // A dropped manifest stays in the store for a while.
+            copy(folder.resolve("store-then"), store());
+            cluster.startBroker(1);
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(operator.tier(1, 0, "status")).contains("ahead:"));
+            operator.tier(1, 0, "restore --in-place --execute");
+            assertThat(audit.readFrom(0)).isEqualTo(numbers(0, 20));
         }
     }
 
@@ -326,7 +356,8 @@ class TierBackupTest {
             assertThat(operator.tier(1, 0, "status --topic whole")).doesNotContain("ahead");
             assertThat(whole.write(10, 15).flushToStore().readFrom(0)).isEqualTo(numbers(0, 15));
 
-            assertThat(operator.tier(1, 0, "restore --in-place --execute")).contains("their offsets stay as they are");
+            assertThat(operator.tier(1, 0, "restore --in-place --execute"))
+                    .contains("their offsets stay, because no saved state has all its records back");
             assertThat(behind.write(10, 15).readFrom(0)).isEqualTo(numbers(0, 15));
         }
     }

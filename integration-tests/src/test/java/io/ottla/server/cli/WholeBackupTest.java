@@ -3,13 +3,13 @@ package io.ottla.server.cli;
 import static io.ottla.integration.tier.TieredTopic.PATIENCE;
 import static io.ottla.integration.tier.TieredTopic.files;
 import static io.ottla.integration.tier.TieredTopic.numbers;
+import static io.ottla.server.cli.BackupSite.has;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.integration.tier.TieredTopic;
 import io.ottla.testkit.OttlaCluster;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,23 +18,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,143 +49,31 @@ class WholeBackupTest {
     }
 
     private OttlaCluster.Builder nodes() throws IOException {
-        return TieredTopic.nodesWithStore(Files.createDirectories(store()))
-                .set("ottla.backup.enable", "true")
-                .set("ottla.backup.exclude", "scratch-.*")
-                .set("offsets.topic.num.partitions", "1")
-                .set("transaction.state.log.num.partitions", "1")
-                .set("share.coordinator.state.topic.num.partitions", "1");
-    }
-
-    /** A cluster, and its operator. */
-    private record Site(OttlaCluster cluster, Admin admin) implements AutoCloseable {
-        static Site of(OttlaCluster.Builder nodes) {
-            OttlaCluster cluster = nodes.start();
-            return new Site(cluster, Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers())));
-        }
-
-        String tier(int exitCode, String line) {
-            return new Operator(cluster).tier(1, exitCode, line);
-        }
-
-        String restore() throws Exception {
-            return "restore --execute --from "
-                    + admin.describeCluster().clusterId().get();
-        }
-
-        void create(String topic, int partitions, Map<String, String> settings) throws Exception {
-            admin.createTopics(List.of(new NewTopic(topic, partitions, (short) cluster.size()).configs(settings)))
-                    .all()
-                    .get();
-        }
-
-        void delete(String topic) throws Exception {
-            admin.deleteTopics(List.of(topic)).all().get();
-        }
-
-        Producer<String, String> producer(Map<String, Object> more) {
-            return new TieredTopic(cluster, admin, "").producer(more);
-        }
-
-        /** What a consumer gets of a topic, with each partition's first and last offset. */
-        List<String> read(String topic) {
-            try (Consumer<String, String> consumer = new KafkaConsumer<>(
-                    Map.of("bootstrap.servers", cluster.bootstrapServers(), "isolation.level", "read_committed"),
-                    new StringDeserializer(),
-                    new StringDeserializer())) {
-                List<TopicPartition> partitions = await()
-                        .atMost(PATIENCE)
-                        .pollInSameThread()
-                        .until(() -> consumer.partitionsFor(topic), some -> !some.isEmpty())
-                        .stream()
-                        .map(one -> new TopicPartition(topic, one.partition()))
-                        .toList();
-                Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-                List<String> found = new ArrayList<>();
-                consumer.beginningOffsets(partitions)
-                        .forEach((one, start) -> found.add(one.partition() + " has " + start + " to " + ends.get(one)));
-                consumer.assign(partitions);
-                consumer.seekToBeginning(partitions);
-                await().atMost(PATIENCE)
-                        .pollInSameThread()
-                        .pollInterval(Duration.ofMillis(1))
-                        .until(() -> {
-                            consumer.poll(Duration.ofMillis(50))
-                                    .forEach(one -> found.add(one.partition() + "@" + one.offset() + " "
-                                            + one.timestamp() + " " + one.key() + "=" + one.value()));
-                            return partitions.stream().allMatch(one -> consumer.position(one) >= ends.get(one));
-                        });
-                return found.stream().sorted().toList();
-            }
-        }
-
-        void commit(String group, String topic, long offset) throws Exception {
-            admin.alterConsumerGroupOffsets(group, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)))
-                    .all()
-                    .get();
-        }
-
-        long offset(String group, String topic) throws Exception {
-            return admin.listConsumerGroupOffsets(group)
-                    .partitionsToOffsetAndMetadata()
-                    .get()
-                    .get(new TopicPartition(topic, 0))
-                    .offset();
-        }
-
-        void set(String name, String value) throws Exception {
-            admin.incrementalAlterConfigs(Map.of(
-                            BROKERS,
-                            List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET))))
-                    .all()
-                    .get();
-        }
-
-        void deleteBefore(String topic, long offset) throws Exception {
-            new TieredTopic(cluster, admin, topic).deleteBefore(offset);
-        }
-
-        void send(String topic, int count) {
-            new TieredTopic(cluster, admin, topic).write(0, count);
-        }
-
-        @Override
-        public void close() {
-            admin.close();
-            cluster.close();
-        }
+        return BackupSite.nodes(store()).set("ottla.backup.exclude", "scratch-.*");
     }
 
     private boolean storeHas(String text) {
-        return files(store(), "").stream().anyMatch(file -> has(file, text));
-    }
-
-    private static boolean has(Path file, String text) {
-        try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1).contains(text);
-        } catch (IOException deletedMeanwhile) {
-            return false;
-        }
+        return has(store(), text);
     }
 
     @Test
     void aLostClusterComesBackWhole() throws Exception {
         String restore;
         Map<String, List<String>> records = new HashMap<>();
-        try (Site source = Site.of(OttlaCluster.builder())) {
+        try (BackupSite source = BackupSite.of(OttlaCluster.builder())) {
             source.create("copied", 1, Map.of());
-            source.cluster.send("copied", "first", "copied 0");
+            source.cluster().send("copied", "first", "copied 0");
             source.send("copied", 49);
-            try (Site old = Site.of(nodes().set("ottla.backup.key", KEY))) {
+            try (BackupSite old = BackupSite.of(nodes().set("ottla.backup.key", KEY))) {
                 restore = old.restore();
                 fill(old, source);
                 assertThat(old.tier(0, "flush")).contains("done topic orders", "settings and links are saved");
                 // Connect's nodes write heartbeats, also while all connectors are stopped.
-                old.cluster.send("old-connect-configs-placement", "node 1", "alive");
+                old.cluster().send("old-connect-configs-placement", "node 1", "alive");
                 old.tier(0, "flush --topic orders");
                 assertThat(old.tier(0, "status"))
                         .contains(
-                                "orders clear",
+                                "orders encrypted",
                                 "old-connect-configs encrypted",
                                 "scratch-1 left out",
                                 "events tiered",
@@ -204,17 +84,18 @@ class WholeBackupTest {
                     records.put(topic, old.read(topic));
                 }
             }
-            assertThat(storeHas("order 2999")).isTrue();
+            assertThat(storeHas("order 2999")).isFalse();
+            assertThat(storeHas("0001499 ")).as("a tiered record").isFalse();
             assertThat(storeHas(PASSWORD)).isFalse();
-            try (Site wrong = Site.of(nodes().set("ottla.backup.key", KEY + "x"))) {
+            try (BackupSite wrong = BackupSite.of(nodes().set("ottla.backup.key", KEY + "x"))) {
                 assertThat(wrong.tier(1, restore.replace(" --execute", "")))
                         .contains(
                                 "failed topic old-connect-configs: it is left out, because it is encrypted and this node has another ottla.backup.key",
                                 "failed secrets")
                         .doesNotContain("topic old-connect-configs-placement");
-                assertThat(wrong.admin.listTopics().names().get()).doesNotContain("orders");
+                assertThat(wrong.admin().listTopics().names().get()).doesNotContain("orders");
             }
-            try (Site fresh = Site.of(nodes().brokers(3).set("ottla.backup.key", KEY))) {
+            try (BackupSite fresh = BackupSite.of(nodes().brokers(3).set("ottla.backup.key", KEY))) {
                 source.create("copied-later", 1, Map.of());
                 restoreUnfinishedCopy(fresh, restore);
                 assertThat(fresh.tier(0, restore))
@@ -229,12 +110,12 @@ class WholeBackupTest {
                 source.send("copied", 10);
                 assertThat(mirror(fresh, "status east")).contains("PAUSED");
                 assertThat(mirror(fresh, "describe east --json")).containsPattern("\"finds_topics\" ?: ?false");
-                assertThat(fresh.admin.listTopics().names().get()).doesNotContain("copied-later");
+                assertThat(fresh.admin().listTopics().names().get()).doesNotContain("copied-later");
                 mirror(fresh, "resume east --all");
                 await().atMost(PATIENCE)
                         .untilAsserted(() -> assertThat(fresh.read("copied")).isEqualTo(source.read("copied")));
                 await().atMost(PATIENCE)
-                        .until(() -> fresh.admin.listTopics().names().get().contains("copied-later"));
+                        .until(() -> fresh.admin().listTopics().names().get().contains("copied-later"));
                 assertThat(fresh.tier(0, restore))
                         .contains("topic orders: it is restored already")
                         .doesNotContain("failed");
@@ -246,11 +127,12 @@ class WholeBackupTest {
     }
 
     /** A link and Connect create the topics that they miss, and would take their names from the next run. */
-    private void restoreUnfinishedCopy(Site fresh, String restore) throws Exception {
-        Path mirror = files(store(), ".log").stream()
-                .filter(file -> has(file, "copied 0"))
+    private void restoreUnfinishedCopy(BackupSite fresh, String restore) throws Exception {
+        Path mirror = files(store(), "").stream()
+                .filter(file -> file.getParent().endsWith("m") && has(file, "copied"))
                 .findAny()
                 .orElseThrow()
+                .getParent()
                 .getParent()
                 .getParent();
         Path away = Files.move(mirror, folder.resolve("away"));
@@ -258,27 +140,30 @@ class WholeBackupTest {
         assertThat(lines)
                 .contains("failed topic copied: it was backed up", "restored topic orders")
                 .doesNotContain("restored link", "restored group");
-        assertThat(fresh.admin.listTopics().names().get()).doesNotContain("copied", "old-connect-configs-placement");
+        assertThat(fresh.admin().listTopics().names().get()).doesNotContain("copied", "old-connect-configs-placement");
         assertThat(lines).contains("links and Connect wait until nothing above fails");
         Files.move(away, mirror);
     }
 
-    private static String mirror(Site site, String line) {
+    private static String mirror(BackupSite site, String line) {
         return await().atMost(PATIENCE)
                 .until(
-                        () -> Ran.command("mirror link " + line + " --url " + site.cluster.httpUrl(1), ""),
+                        () -> Ran.command(
+                                "mirror link " + line + " --url "
+                                        + site.cluster().httpUrl(1),
+                                ""),
                         ran -> ran.exitCode() == 0)
                 .output();
     }
 
-    private static void fill(Site site, Site source) throws Exception {
+    private static void fill(BackupSite site, BackupSite source) throws Exception {
         site.create("orders", 2, Map.of("segment.bytes", "1048576"));
         site.create("table", 1, COMPACTED);
         site.create("empty", 3, Map.of());
         site.create("old-connect-configs", 1, COMPACTED);
         site.create("old-connect-configs-placement", 1, COMPACTED);
         site.create("scratch-1", 1, Map.of());
-        TieredTopic.create(site.cluster, site.admin, "events", List.of(1)).write(0, 1_500);
+        TieredTopic.create(site.cluster(), site.admin(), "events", List.of(1)).write(0, 1_500);
         try (Producer<String, String> producer = site.producer(Map.of("transactional.id", "writer"))) {
             producer.initTransactions();
             for (int round = 0; round < 6; round++) {
@@ -297,13 +182,13 @@ class WholeBackupTest {
             }
         }
         site.deleteBefore("orders", 7);
-        site.cluster.send("old-connect-configs", "connector-db", PASSWORD);
+        site.cluster().send("old-connect-configs", "connector-db", PASSWORD);
         site.commit("readers", "orders", 123);
-        site.admin
+        site.admin()
                 .alterShareGroupOffsets("workers", Map.of(new TopicPartition("orders", 1), 45L))
                 .all()
                 .get();
-        site.admin
+        site.admin()
                 .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
                         "alice", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret")))
                 .all()
@@ -311,16 +196,16 @@ class WholeBackupTest {
         site.set("message.max.bytes", "2000000");
         mirror(
                 site,
-                "create east --source " + source.cluster.bootstrapServers()
+                "create east --source " + source.cluster().bootstrapServers()
                         + " --topics copied.* --set ssl.key.password=" + PASSWORD);
         await().atMost(PATIENCE)
-                .until(() -> site.admin.listTopics().names().get().contains("copied")
+                .until(() -> site.admin().listTopics().names().get().contains("copied")
                         && site.read("copied").size() == 51);
     }
 
-    private static void assertState(Site site) throws Exception {
+    private static void assertState(BackupSite site) throws Exception {
         assertThat(site.offset("readers", "orders")).isEqualTo(123);
-        assertThat(site.admin
+        assertThat(site.admin()
                         .listShareGroupOffsets(Map.of("workers", new ListShareGroupOffsetsSpec()))
                         .all()
                         .get()
@@ -328,8 +213,8 @@ class WholeBackupTest {
                         .get(new TopicPartition("orders", 1))
                         .startOffset())
                 .isEqualTo(45);
-        assertThat(site.admin.describeUserScramCredentials().users().get()).containsExactly("alice");
-        assertThat(site.admin
+        assertThat(site.admin().describeUserScramCredentials().users().get()).containsExactly("alice");
+        assertThat(site.admin()
                         .describeConfigs(List.of(BROKERS))
                         .all()
                         .get()
@@ -341,9 +226,9 @@ class WholeBackupTest {
     }
 
     /** What the replicas of the topic's first partition have stored of when its late records arrived. */
-    private static List<String> arrivals(Site site, String topic) throws Exception {
+    private static List<String> arrivals(BackupSite site, String topic) throws Exception {
         List<String> found = new ArrayList<>();
-        for (var directories : site.admin
+        for (var directories : site.admin()
                 .describeLogDirs(List.of(1, 2))
                 .allDescriptions()
                 .get()
@@ -358,9 +243,9 @@ class WholeBackupTest {
         return found.stream().distinct().toList();
     }
 
-    private static String setting(Site site, String topic, String name) throws Exception {
+    private static String setting(BackupSite site, String topic, String name) throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return site.admin
+        return site.admin()
                 .describeConfigs(List.of(resource))
                 .all()
                 .get()
@@ -372,7 +257,7 @@ class WholeBackupTest {
     @Test
     void aRestoreOfARunningClusterRepeatsWorkAndSkipsNone() throws Exception {
         String restore;
-        try (Site old = Site.of(nodes())) {
+        try (BackupSite old = BackupSite.of(nodes())) {
             restore = old.restore();
             for (String topic : List.of("rows", "app-counts-repartition", "short")) {
                 old.create(topic, 1, Map.of());
@@ -380,16 +265,16 @@ class WholeBackupTest {
             }
             old.create("my-offsets", 1, COMPACTED);
             old.create("my-connect-configs", 1, COMPACTED);
-            old.cluster.send("my-connect-configs", "connector-db", PASSWORD);
-            old.admin
+            old.cluster().send("my-connect-configs", "connector-db", PASSWORD);
+            old.admin()
                     .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
                             "alice", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret")))
                     .all()
                     .get();
             for (int end = 10; end <= 30; end += 10) {
-                old.cluster.send("my-offsets", "[\"db\",{\"table\":\"rows\"}]", "{\"row\":" + end + "}");
+                old.cluster().send("my-offsets", "[\"db\",{\"table\":\"rows\"}]", "{\"row\":" + end + "}");
                 if (end > 10) {
-                    old.cluster.send("my-offsets", "[\"young\",{\"table\":\"rows\"}]", "{\"row\":" + end + "}");
+                    old.cluster().send("my-offsets", "[\"young\",{\"table\":\"rows\"}]", "{\"row\":" + end + "}");
                 }
                 old.commit("app", "rows", end);
                 // At the second state, the application has yet to read five records, which it then deletes.
@@ -410,7 +295,7 @@ class WholeBackupTest {
             assertThat(old.tier(0, "check")).contains("the backup lacks users, passwords and");
         }
         assertThat(storeHas(PASSWORD)).isFalse();
-        try (Site fresh = Site.of(nodes())) {
+        try (BackupSite fresh = BackupSite.of(nodes())) {
             assertThat(fresh.tier(0, restore))
                     .contains(
                             "so its backup lacks 1 user, topic my-connect-configs",
@@ -429,15 +314,16 @@ class WholeBackupTest {
     @Test
     void aLostLogIsFilledFromItsCopyUnlessAnOperatorGivesThatUp() throws Exception {
         Path logs = folder.resolve("logs");
-        try (Site site = Site.of(nodes().set("log.dirs", logs.toString()).set("ottla.backup.interval.ms", "200"))) {
+        try (BackupSite site =
+                BackupSite.of(nodes().set("log.dirs", logs.toString()).set("ottla.backup.interval.ms", "200"))) {
             for (String topic : List.of("orders", "damaged")) {
                 site.create(topic, 1, Map.of());
-                site.cluster.send(topic, "first", "first of " + topic);
+                site.cluster().send(topic, "first", "first of " + topic);
                 site.send(topic, 3_000);
             }
             site.tier(0, "flush");
             List<String> orders = site.read("orders");
-            site.cluster.stopBroker(1);
+            site.cluster().stopBroker(1);
             for (String topic : List.of("orders", "damaged")) {
                 Utils.delete(logs.resolve(topic + "-0").toFile());
             }
@@ -446,32 +332,57 @@ class WholeBackupTest {
                     Files.delete(object);
                 }
             }
-            site.cluster.startBroker(1);
+            site.cluster().startBroker(1);
 
             await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
-                site.admin.electLeaders(ElectionType.UNCLEAN, null).all().get();
+                site.admin().electLeaders(ElectionType.UNCLEAN, null).all().get();
                 assertThat(site.tier(0, "status")).contains("until it has loaded its backup");
             });
             assertThat(site.read("orders")).isEqualTo(orders);
-            assertThat(site.cluster.send("orders", "next", "record").offset()).isEqualTo(3_001);
+            assertThat(site.cluster().send("orders", "next", "record").offset()).isEqualTo(3_001);
             site.tier(0, "flush --topic orders");
             assertThat(site.tier(0, "undelete")).doesNotContain("orders");
 
             site.set("ottla.backup.exclude", "damaged");
-            assertThat(site.cluster.send("damaged", "next", "record").offset()).isZero();
+            assertThat(site.cluster().send("damaged", "next", "record").offset())
+                    .isZero();
+        }
+    }
+
+    @Test
+    void aSmallPartitionNeedsOnlyItsManifestUntilItHasGrown() throws Exception {
+        try (BackupSite site = BackupSite.of(nodes().set("ottla.backup.key", KEY))) {
+            site.create("orders", 1, Map.of());
+            for (int round = 0; round < 20; round++) {
+                site.cluster().send("orders", "key", "round " + round);
+                site.tier(0, "flush --topic orders");
+            }
+            assertThat(files(store(), ".log")).isEmpty();
+            site.send("orders", 100);
+            site.tier(0, "flush --topic orders");
+            site.cluster().send("orders", "key", "last");
+            site.tier(0, "flush --topic orders");
+            assertThat(files(store(), ".log")).hasSize(1);
+
+            List<String> orders = site.read("orders");
+            site.delete("orders");
+            site.tier(0, "undelete --topic orders --execute");
+            assertThat(site.read("orders")).hasSize(122).isEqualTo(orders);
         }
     }
 
     @Test
     void aFlushFailsWhileARestoredTopicHasNoCopyOfItsOwn() throws Exception {
         String restore;
-        try (Site old = Site.of(nodes().set("ottla.backup.key", KEY).set("ottla.tier.state.interval.ms", "3600000"))) {
+        try (BackupSite old =
+                BackupSite.of(nodes().set("ottla.backup.key", KEY).set("ottla.tier.state.interval.ms", "3600000"))) {
             restore = old.restore();
             old.create("orders", 1, Map.of());
             old.send("orders", 100);
             old.tier(0, "flush");
         }
-        try (Site fresh = Site.of(nodes().set("ottla.backup.key", KEY).set("ottla.backup.enable", "false"))) {
+        try (BackupSite fresh =
+                BackupSite.of(nodes().set("ottla.backup.key", KEY).set("ottla.backup.enable", "false"))) {
             assertThat(fresh.tier(0, restore)).contains("it had a backup, and this cluster has none");
 
             assertThat(fresh.tier(1, "flush")).contains("topic orders: its only copy is in the folder");
@@ -480,14 +391,15 @@ class WholeBackupTest {
 
     @Test
     void aDeletedTopicComesBackUntilItIsErased() throws Exception {
-        try (Site site = Site.of(nodes().brokers(2).set("ottla.backup.interval.ms", "200"))) {
+        try (BackupSite site = BackupSite.of(nodes().brokers(2).set("ottla.backup.interval.ms", "200"))) {
             site.create("orders", 2, Map.of("retention.ms", "86400000"));
-            site.cluster.send("orders", "customer", "to be forgotten");
+            site.cluster().send("orders", "customer", "to be forgotten");
             site.send("orders", 2_000);
-            TieredTopic events = TieredTopic.create(site.cluster, site.admin, "events", List.of(1, 2))
+            TieredTopic events = TieredTopic.create(site.cluster(), site.admin(), "events", List.of(1, 2))
                     .write(0, 3_000);
-            TieredTopic.create(site.cluster, site.admin, "late", List.of(1), "remote.storage.enable=false")
+            TieredTopic.create(site.cluster(), site.admin(), "late", List.of(1), "remote.storage.enable=false")
                     .write(0, 10, number -> 1_000);
+            site.commit("readers", "orders", 123);
             site.tier(0, "flush");
             List<String> orders = site.read("orders");
             List<String> arrivals = arrivals(site, "late");
@@ -495,6 +407,11 @@ class WholeBackupTest {
             site.delete("orders");
             site.delete("events");
             site.create("orders", 1, Map.of());
+            await().atMost(PATIENCE)
+                    .until(() -> files(store(), "").stream()
+                                    .filter(file -> file.toString().contains("/retired/DELETED"))
+                                    .count()
+                            == 3);
             assertThat(site.tier(0, "undelete"))
                     .contains("topic orders: copy ", "deleted at 20", "2001 offsets, kept until 20", "topic events");
             assertThat(site.tier(1, "undelete --topic orders --execute")).contains("choose another with --as");
@@ -502,6 +419,7 @@ class WholeBackupTest {
             assertThat(site.tier(0, "undelete --topic orders --as orders-old --execute"))
                     .contains("until you run 'ottla topic alter orders-old --config retention.ms=86400000'");
             assertThat(site.read("orders-old")).isEqualTo(orders);
+            assertThat(site.offset("readers", "orders-old")).isEqualTo(123);
             assertThat(setting(site, "orders-old", "retention.ms")).isEqualTo("-1");
             site.tier(0, "undelete --topic late --execute");
             assertThat(site.read("late")).hasSize(11);
@@ -524,9 +442,10 @@ class WholeBackupTest {
 
     @Test
     void anEncryptedTopicStaysEncryptedUnderAnotherName() throws Exception {
-        try (Site site = Site.of(nodes().set("ottla.backup.key", KEY).set("ottla.backup.encrypt.topics", "cards"))) {
+        try (BackupSite site =
+                BackupSite.of(nodes().set("ottla.backup.key", KEY).set("ottla.backup.encrypt.topics", "cards"))) {
             site.create("cards", 1, Map.of());
-            site.cluster.send("cards", "customer", PASSWORD);
+            site.cluster().send("cards", "customer", PASSWORD);
             site.tier(0, "flush");
             site.delete("cards");
             site.tier(0, "undelete --topic cards --as old --execute");
@@ -541,7 +460,7 @@ class WholeBackupTest {
     @Test
     void aStateFromBeforeAnUnfinishedFirstCopyPromisesNothing() throws Exception {
         String restore;
-        try (Site old = Site.of(nodes())) {
+        try (BackupSite old = BackupSite.of(nodes())) {
             restore = old.restore();
             old.create("rows", 1, Map.of());
             old.send("rows", 10);
@@ -562,7 +481,7 @@ class WholeBackupTest {
                 open.close(Duration.ZERO);
             }
         }
-        try (Site fresh = Site.of(nodes())) {
+        try (BackupSite fresh = BackupSite.of(nodes())) {
             assertThat(fresh.tier(0, restore))
                     .contains("It lacks records from before then")
                     .doesNotContain("skip none");
@@ -571,8 +490,8 @@ class WholeBackupTest {
 
     @Test
     void aBackupWhoseStateCannotBeSavedIsNotWhole() throws Exception {
-        try (Site site = Site.of(nodes().brokers(2).set("ottla.tier.state.interval.ms", "200"))) {
-            String cluster = site.admin.describeCluster().clusterId().get();
+        try (BackupSite site = BackupSite.of(nodes().brokers(2).set("ottla.tier.state.interval.ms", "200"))) {
+            String cluster = site.admin().describeCluster().clusterId().get();
             site.create("orders", 1, Map.of());
             site.tier(0, "flush");
             Path states = store().resolve(cluster).resolve("state");
@@ -582,7 +501,7 @@ class WholeBackupTest {
             });
 
             await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(new Operator(site.cluster).tier(2, 0, "status"))
+                    .untilAsserted(() -> assertThat(new Operator(site.cluster()).tier(2, 0, "status"))
                             .contains("cannot save offsets", "The backup is not whole."));
             Files.delete(states);
             await().atMost(PATIENCE)
@@ -593,7 +512,7 @@ class WholeBackupTest {
     @Test
     void theLogWinsOverAStoreThatFails() throws Exception {
         String restore;
-        try (Site site = Site.of(nodes().set("ottla.backup.interval.ms", "200"))) {
+        try (BackupSite site = BackupSite.of(nodes().set("ottla.backup.interval.ms", "200"))) {
             restore = site.restore();
             site.create("orders", 1, Map.of("segment.bytes", "1048576"));
             site.create("gone", 1, Map.of());
@@ -633,10 +552,10 @@ class WholeBackupTest {
             site.tier(0, "flush");
             assertThat(site.tier(0, "check")).contains("ok state: saved at 20");
         }
-        try (Site fresh = Site.of(nodes())) {
+        try (BackupSite fresh = BackupSite.of(nodes())) {
             assertThat(fresh.tier(0, restore))
                     .contains("a deleted topic or a former copy, gone; --topic brings it back");
-            assertThat(fresh.admin.listTopics().names().get())
+            assertThat(fresh.admin().listTopics().names().get())
                     .contains("orders")
                     .doesNotContain("gone");
             assertThat(fresh.read("orders")).hasSize(2_001).contains("0 has 1000 to 3000");

@@ -76,7 +76,11 @@ public enum Capability {
     /** A user's credential holds the old password for a time. Older versions would refuse that password. */
     OLD_PASSWORDS(6),
     /** The position of a stream over HTTP is short, and names its topic. Older versions read only lists of offsets. */
-    STREAM_POSITIONS(6);
+    STREAM_POSITIONS(6),
+    /** A key encrypts all records in the store, manifests hold small uploads, and copies fill logs. Older versions read none of that. */
+    WHOLE_BACKUP(6),
+    /** Controllers note that the cluster runs, and a start skips ids by the time since. Older versions note nothing. */
+    SAFE_STARTS(6);
 
     private final int level;
 

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.config.ConfigException;
 
 /** Gives a node its tiered storage. It is the only class that names the module for S3, which is loaded at the first request. */
 public final class NodeTiers implements AutoCloseable {
@@ -42,6 +43,13 @@ public final class NodeTiers implements AutoCloseable {
         } catch (StoreException wrong) {
             return Optional.of(String.valueOf(wrong.getMessage()));
         }
+    }
+
+    /** Refuses a broker that could not read tiered records. */
+    public void requireKeys() {
+        tiers.orElseThrow().missingKey().ifPresent(why -> {
+            throw new ConfigException(why);
+        });
     }
 
     /** Begins the work, and waits a moment for the first check of the store. */

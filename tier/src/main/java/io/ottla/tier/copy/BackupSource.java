@@ -9,6 +9,7 @@ import io.ottla.tier.format.TopicFacts;
 import io.ottla.tier.state.CopyRules;
 import io.ottla.tier.state.WholeMarks;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * The leader's log, for one round of its backup. The round copies the active segment too, and changes nothing in the log.
  *
  * @param log as it is now; empty once the leadership has ended. Any thread
+ * @param inlines whether the manifest may hold a small last entry, so that a round is one write
  * @param renews whether the copy is to be made anew in any case
  */
 public record BackupSource(
@@ -24,6 +26,7 @@ public record BackupSource(
         LogConfig config,
         Optional<BackupKey> key,
         boolean renews,
+        boolean inlines,
         WholeMarks marks,
         LongSupplier wallMs) {
     private static final int ROUND_ENTRIES = 64;
@@ -44,6 +47,13 @@ public record BackupSource(
             draft.beginAnew();
             sinceMs = task.nowMs();
         }
+        Optional<Entry> held = draft.takeHeld(view.lastStableOffset());
+        if (held.isPresent() && held.get().firstOffset() >= Math.max(view.activeBaseOffset(), view.logStartOffset())) {
+            // Its records are copied again with the new ones, so that a small partition has few entries.
+            draft.continueAt(held.get().firstOffset());
+        } else if (held.isPresent()) {
+            draft.add(upload.store(held.get()), List.of());
+        }
         long offset = draft.next();
         long bytes = 0;
         for (int entries = 0;
@@ -52,8 +62,15 @@ public record BackupSource(
                 entries++) {
             Optional<SegmentExport> export = view.exportStable(offset);
             if (export.isPresent()) {
-                Optional<Entry> entry =
-                        upload.run(new EntryUpload.Part(view, export.get(), draft.next(), task.nowMs(), key));
+                Optional<Entry> entry = upload.run(new EntryUpload.Part(
+                        view,
+                        export.get(),
+                        draft.next(),
+                        task.nowMs(),
+                        key,
+                        inlines && export.get().nextOffset() >= view.lastStableOffset()
+                                ? EntryUpload.Kind.NEWEST_OF_BACKUP
+                                : EntryUpload.Kind.BACKUP));
                 if (entry.isPresent()) {
                     draft.add(
                             entry.get().withNewestMs(task.nowMs()),

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Copies one segment: it checks every batch, puts the pieces and then the summary. */
 final class EntryUpload {
@@ -32,10 +32,12 @@ final class EntryUpload {
     private final Uploads uploads;
     private final Sizes sizes;
     private final Executor pieceThreads;
-    private final Function<byte[], String> stems;
+    private final KeptUploads kept;
+    private final Supplier<String> stems;
 
-    /** {@code stems} gives the stem for an entry's summary. */
-    EntryUpload(Uploads uploads, Sizes sizes, Executor pieceThreads, Function<byte[], String> stems) {
+    /** {@code stems} draws a new one. */
+    EntryUpload(Uploads uploads, Sizes sizes, Executor pieceThreads, KeptUploads kept, Supplier<String> stems) {
+        this.kept = kept;
         this.uploads = uploads;
         this.sizes = sizes;
         this.pieceThreads = pieceThreads;
@@ -48,7 +50,23 @@ final class EntryUpload {
      * @param from the first offset that the entry answers for
      * @param writtenMs stands for timestamps if the records have none
      */
-    record Part(LogView view, SegmentExport export, long from, long writtenMs, Optional<BackupKey> key) {}
+    record Part(LogView view, SegmentExport export, long from, long writtenMs, Optional<BackupKey> key, Kind kind) {}
+
+    /** A manifest names the keys of a tiered topic's entries, and may hold the newest entry of a backup. */
+    enum Kind {
+        TIERED,
+        BACKUP,
+        NEWEST_OF_BACKUP
+    }
+
+    /** Gives an entry that its manifest has held objects of its own. */
+    Entry store(Entry entry) throws IOException {
+        Entry.Inline inline = entry.inline().orElseThrow();
+        String stem = kept.stemOf(inline.summary(), stems);
+        uploads.putOnce(Keys.piece(stem, 0), Content.of(inline.piece()));
+        uploads.putOnce(Keys.summary(stem), Content.of(inline.summary()));
+        return entry.storedAt(stem);
+    }
 
     /** Copies the part, and closes its export. Empty if compaction has left no batch there. */
     Optional<Entry> run(Part part) throws IOException {
@@ -74,7 +92,9 @@ final class EntryUpload {
         ByteBuffer snapshot = export.producers().orElseThrow(ProgressListener.Voided::new);
         byte[] producers = new byte[snapshot.remaining()];
         snapshot.get(producers);
-        Optional<SealedChunks> sealed = part.key().map(key -> new SealedChunks(export, key, BackupKey.drawSalt()));
+        Optional<SealedChunks> sealed = part.key()
+                .map(key ->
+                        new SealedChunks(export, key, kept.saltOf(part.view().truncations(), ranges)));
         List<Summary.Chunk> chunks = new ArrayList<>();
         List<Content> pieces = new ArrayList<>();
         for (List<BatchRange> piece : cut(ranges)) {
@@ -98,14 +118,33 @@ final class EntryUpload {
                             : new Piece(export, piece.get(0).position(), position));
         }
         Arrivals arrivals = part.view().arrivals().from(first).below(next);
-        byte[] summary = TierCodec.encode(
-                new Summary(chunks, aborted, producers, sealed.map(SealedChunks::salt), arrivals.marks()));
-        String stem = stems.apply(summary);
-        putAll(stem, pieces);
+        Optional<String> keyId =
+                part.key().filter(key -> part.kind() == Kind.TIERED).map(BackupKey::id);
+        byte[] summary = TierCodec.encode(new Summary(
+                chunks,
+                aborted,
+                producers,
+                sealed.map(SealedChunks::salt),
+                arrivals.marks(),
+                keyId,
+                keyId.isPresent() ? part.view().tiered().orElseThrow().epochs(first, next) : List.of()));
+        String stem = kept.stemOf(summary, stems);
+        Optional<Entry.Inline> inline = Optional.empty();
+        if (part.kind() == Kind.NEWEST_OF_BACKUP
+                && pieces.size() == 1
+                && pieces.get(0).length() <= sizes.inlineBytes()) {
+            try (InputStream piece = pieces.get(0).open()) {
+                inline = Optional.of(new Entry.Inline(summary, piece.readAllBytes()));
+            }
+        } else {
+            putAll(stem, pieces);
+        }
         if (export.isOutdated()) {
             throw new ProgressListener.Voided();
         }
-        uploads.putOnce(Keys.summary(stem), Content.of(summary));
+        if (inline.isEmpty()) {
+            uploads.putOnce(Keys.summary(stem), Content.of(summary));
+        }
         long maxTimestampMs =
                 ranges.stream().mapToLong(BatchRange::maxTimestampMs).max().orElseThrow();
         return new Entry(
@@ -116,7 +155,9 @@ final class EntryUpload {
                 Entry.retainedFromMs(maxTimestampMs, arrivals.lastBelowMs(next, part.writtenMs()), part.writtenMs()),
                 stem,
                 pieces.size(),
-                TierCodec.checksum(summary));
+                TierCodec.checksum(summary),
+                keyId,
+                inline);
     }
 
     /** Groups the ranges into pieces. */

@@ -1,10 +1,14 @@
 package io.ottla.tier.copy;
 
+import io.ottla.storage.BatchRange;
+import io.ottla.tier.format.BackupKey;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -21,6 +25,9 @@ public final class KeptUploads {
     /** By the digest of the summary. */
     private final Map<String, String> stems = new HashMap<>();
 
+    /** By the digest of the chunks in clear. */
+    private final Map<String, String> salts = new HashMap<>();
+
     private final Set<String> finished = new HashSet<>();
     private long version;
 
@@ -32,12 +39,13 @@ public final class KeptUploads {
     /** Forgets all, because a round has offered its manifest to the controller. */
     public synchronized void clear() {
         stems.clear();
+        salts.clear();
         finished.clear();
     }
 
     /** A round begins that writes this version. */
     synchronized void begin(long next) {
-        if (next != version || stems.size() >= MAX_ENTRIES) {
+        if (next != version || Math.max(stems.size(), salts.size()) >= MAX_ENTRIES) {
             clear();
         }
         version = next;
@@ -48,6 +56,14 @@ public final class KeptUploads {
         String digest = digest(summary);
         synchronized (this) {
             return stems.computeIfAbsent(digest, unused -> drawn.get());
+        }
+    }
+
+    /** The salt for these chunks of a log that was truncated so often. Only the same bytes get the same salt again. */
+    String saltOf(long truncations, List<BatchRange> chunks) {
+        String digest = digest((truncations + " " + chunks).getBytes(StandardCharsets.UTF_8));
+        synchronized (this) {
+            return salts.computeIfAbsent(digest, unused -> BackupKey.drawSalt());
         }
     }
 

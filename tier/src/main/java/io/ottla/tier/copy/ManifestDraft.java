@@ -106,6 +106,21 @@ final class ManifestDraft {
         epochs.removeIf(epoch -> epoch.offset() >= end);
     }
 
+    /** Takes out the last entry if the manifest holds it, and if records up to this offset are to follow it. */
+    Optional<Entry> takeHeld(long offset) {
+        Optional<Entry> last = entries.stream()
+                .skip(Math.max(0, entries.size() - 1))
+                .findFirst()
+                .filter(entry -> entry.inline().isPresent() && entry.nextOffset() > start && end < offset);
+        last.ifPresent(entries::remove);
+        return last;
+    }
+
+    /** Lets the next entry begin where one that was taken out did. */
+    void continueAt(long offset) {
+        end = offset;
+    }
+
     void add(Entry entry, List<EpochStart> ofEntry) {
         if (end <= start) {
             epochs.clear();

@@ -53,11 +53,18 @@ public final class Round {
      *
      * @param due the segments to copy, all below the last stable offset
      * @param localBytes what retention counts besides the store
+     * @param encrypts whether the cluster's level lets a key encrypt the records
      * @param keptFrom no record from this offset on expires by its age
      * @param wholeMs when the first record came that the store still lacks after this round; now if there is none
      */
     public record Source(
-            LogView view, LogConfig config, List<LocalSegment> due, long localBytes, long keptFrom, long wholeMs) {}
+            LogView view,
+            LogConfig config,
+            List<LocalSegment> due,
+            long localBytes,
+            long keptFrom,
+            long wholeMs,
+            boolean encrypts) {}
 
     /**
      * What all rounds of a node share.
@@ -137,11 +144,7 @@ public final class Round {
     }
 
     private EntryUpload upload(Executor pieceThreads) {
-        return new EntryUpload(
-                uploads,
-                tools.sizes(),
-                pieceThreads,
-                summary -> kept.stemOf(summary, () -> Keys.stem(task.folder(), stamp())));
+        return new EntryUpload(uploads, tools.sizes(), pieceThreads, kept, () -> Keys.stem(task.folder(), stamp()));
     }
 
     private void copy(Source log, ManifestDraft draft) throws IOException {
@@ -150,7 +153,13 @@ public final class Round {
         for (LocalSegment segment : log.due()) {
             SegmentExport export = tiered.export(Math.max(draft.next(), segment.baseOffset()))
                     .orElseThrow(ProgressListener.Voided::new);
-            upload.run(new EntryUpload.Part(log.view(), export, draft.next(), segment.writtenMs(), Optional.empty()))
+            upload.run(new EntryUpload.Part(
+                            log.view(),
+                            export,
+                            draft.next(),
+                            segment.writtenMs(),
+                            indexes.keys().current().filter(key -> log.encrypts()),
+                            EntryUpload.Kind.TIERED))
                     .ifPresent(one -> draft.add(one, tiered.epochs(one.firstOffset(), one.nextOffset())));
         }
     }

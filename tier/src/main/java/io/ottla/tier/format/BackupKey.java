@@ -1,11 +1,11 @@
 package io.ottla.tier.format;
 
-import io.ottla.tier.store.StoreException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Optional;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -37,6 +37,11 @@ public final class BackupKey {
         return HexFormat.of().formatHex(derived("id"), 0, ID_BYTES);
     }
 
+    /** A secret for seals that a restored cluster can verify. It tells nothing of the key. */
+    public byte[] ofSeals() {
+        return derived("seals");
+    }
+
     /** A new salt. */
     public static String drawSalt() {
         byte[] salt = new byte[SALT_BYTES];
@@ -53,13 +58,12 @@ public final class BackupKey {
         }
     }
 
-    /** The bytes in clear. Fails with DAMAGED if they were changed, or were encrypted with another key. */
-    public byte[] open(String salt, long number, byte[] sealed) throws StoreException {
+    /** The bytes in clear. Empty if they were changed, or were encrypted with another key. */
+    Optional<byte[]> open(String salt, long number, byte[] sealed) {
         try {
-            return cipher(Cipher.DECRYPT_MODE, salt, number).doFinal(sealed);
+            return Optional.of(cipher(Cipher.DECRYPT_MODE, salt, number).doFinal(sealed));
         } catch (AEADBadTagException other) {
-            throw new StoreException(
-                    StoreException.Kind.DAMAGED, "it was encrypted with another ottla.backup.key than this node has");
+            return Optional.empty();
         } catch (GeneralSecurityException none) {
             throw new IllegalStateException("this JVM cannot decrypt with AES-GCM", none);
         }

@@ -129,4 +129,9 @@ public record Keys(String clusterId) {
     public static String partitionOf(String key) {
         return key.substring(0, Math.max(0, key.lastIndexOf('/', key.lastIndexOf('/') - 1)));
     }
+
+    /** The id in a topic's folder. */
+    public static Uuid idOf(String topicFolder) {
+        return Uuid.fromString(topicFolder.substring(topicFolder.lastIndexOf('/') + 1));
+    }
 }

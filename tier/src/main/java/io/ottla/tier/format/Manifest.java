@@ -68,4 +68,13 @@ public record Manifest(
     public int lastEpoch() {
         return epochs.isEmpty() ? -1 : epochs.get(epochs.size() - 1).epoch();
     }
+
+    /** The leader epoch of the record at this offset, or -1. */
+    public int epochOf(long offset) {
+        return epochs.stream()
+                .filter(epoch -> epoch.offset() <= offset)
+                .mapToInt(EpochStart::epoch)
+                .max()
+                .orElse(-1);
+    }
 }

@@ -1,6 +1,8 @@
 package io.ottla.tier.format;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Objects;
 
 /** Names a page, with the sums over its entries. */
 public record PageName(
@@ -11,8 +13,14 @@ public record PageName(
         long newestMs,
         int entries,
         String key,
-        int checksum)
+        int checksum,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keyIds)
         implements Span {
+    /** Levels below 6 store no keys. */
+    public PageName {
+        keyIds = List.copyOf(Objects.requireNonNullElse(keyIds, List.of()));
+    }
+
     /** The name of a page that has entries. */
     public static PageName of(Page page, String key, int checksum) {
         List<Entry> all = page.entries();
@@ -24,6 +32,7 @@ public record PageName(
                 all.stream().mapToLong(Entry::newestMs).max().orElseThrow(),
                 all.size(),
                 key,
-                checksum);
+                checksum,
+                all.stream().flatMap(one -> one.keyIds().stream()).distinct().toList());
     }
 }

@@ -1,7 +1,6 @@
 package io.ottla.tier.format;
 
 import io.ottla.actors.metadata.tier.Tombstone;
-import io.ottla.tier.store.Content;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,12 +32,8 @@ public record Retirement(Tombstone.Kept why, long sinceMs) {
         return KEY.matcher(key).matches();
     }
 
-    /** Puts it, unless the folder is retired for this reason already. Returns the one that counts. */
-    public Retirement putOnce(ObjectStore store, String topicFolder) throws IOException {
-        Optional<Retirement> present = of(store, topicFolder).filter(one -> one.why() == why);
-        if (present.isEmpty()) {
-            store.put(topicFolder + FOLDER + "/" + why + "-" + sinceMs, Content.of(new byte[0]));
-        }
-        return present.orElse(this);
+    /** Its object in a topic's folder. */
+    public String key(String topicFolder) {
+        return topicFolder + FOLDER + "/" + why + "-" + sinceMs;
     }
 }

@@ -5,7 +5,6 @@ import io.ottla.storage.DetachedSegment;
 import io.ottla.storage.DetachedSegments;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskReserve;
-import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +65,7 @@ public final class CacheFolder {
     }
 
     /** A load that a reader waits for may take half of the disk's reserve, and any other load none of it (safety rule R13). */
-    DetachedSegment load(Chunks chunks, ObjectStore store, boolean awaited) throws IOException {
+    DetachedSegment load(Chunks chunks, Indexes indexes, boolean awaited) throws IOException {
         long takenBytes = loadingBytes.addAndGet(chunks.bytes());
         try {
             // Somebody may have deleted the folder.
@@ -76,7 +75,7 @@ public final class CacheFolder {
                 throw new IOException("its disk is full");
             }
             return segments.create(
-                    chunks.firstOffset(), chunks.nextOffset(), chunks.aborted(), file -> chunks.load(store, file));
+                    chunks.firstOffset(), chunks.nextOffset(), chunks.aborted(), file -> chunks.load(indexes, file));
         } catch (StoreException ofStore) {
             throw ofStore;
         } catch (IOException failure) {

@@ -46,7 +46,7 @@ final class CachedPartition {
 
         Range(Chunks chunks, Demand demand, boolean endsSmallEntry) {
             this.chunks = chunks;
-            this.bytes = chunks.bytes();
+            this.bytes = chunks.clearBytes();
             this.priority = demand.priority();
             this.ofWindow = demand.ofWindow;
             this.endsSmallEntry = endsSmallEntry;

@@ -105,6 +105,10 @@ public final class Catalog {
                 spans.stream().mapToLong(Span::newestMs).max().orElseThrow(),
                 oldest.get().nextOffset(),
                 oldest.get().bytes(),
-                oldest.get().newestMs());
+                oldest.get().newestMs(),
+                spans.stream()
+                        .flatMap(span -> span.keyIds().stream())
+                        .distinct()
+                        .toList());
     }
 }

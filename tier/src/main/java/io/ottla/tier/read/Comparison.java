@@ -70,7 +70,7 @@ public record Comparison(Indexes indexes, Catalog catalog, LogView log) {
         int index = summary.chunkOf(offset);
         ByteArrayOutputStream chunk = new ByteArrayOutputStream();
         if (index < summary.chunks().size()) {
-            Chunks.of(entry, summary, index, 0, Long.MAX_VALUE).load(indexes.store(), chunk);
+            Chunks.of(entry, summary, index, 0, Long.MAX_VALUE).load(indexes, chunk);
         }
         return ByteBuffer.wrap(chunk.toByteArray());
     }

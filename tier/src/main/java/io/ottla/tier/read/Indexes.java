@@ -4,6 +4,7 @@ import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.storage.Handover;
 import io.ottla.tier.format.Entry;
+import io.ottla.tier.format.Keyring;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
 import io.ottla.tier.format.Page;
@@ -28,9 +29,16 @@ public final class Indexes {
 
     private final ObjectStore store;
     private final IndexCache cache;
+    private final Keyring keys;
 
-    /** Reads through this cache. */
+    /** Reads through this cache, and decrypts nothing. */
     public Indexes(ObjectStore store, IndexCache cache) {
+        this(store, cache, Keyring.NONE);
+    }
+
+    /** The same with keys for the records. */
+    public Indexes(ObjectStore store, IndexCache cache, Keyring keys) {
+        this.keys = keys;
         this.store = store;
         this.cache = cache;
     }
@@ -43,6 +51,11 @@ public final class Indexes {
     /** The store that it reads. */
     public ObjectStore store() {
         return store;
+    }
+
+    /** Those that decrypt the records. */
+    public Keyring keys() {
+        return keys;
     }
 
     /** The entries of a committed manifest. */
@@ -79,9 +92,16 @@ public final class Indexes {
         if (known.isPresent()) {
             return known.get();
         }
-        byte[] bytes = bytes(key);
+        byte[] bytes = entry.inline().isPresent() ? entry.inline().get().summary() : bytes(key);
         Summary whole = TierCodec.decode(key, bytes, OptionalInt.of(entry.checksum()), Summary.class);
-        Summary index = new Summary(whole.chunks(), whole.aborted(), new byte[0], whole.salt(), whole.arrivals());
+        Summary index = new Summary(
+                whole.chunks(),
+                whole.aborted(),
+                new byte[0],
+                whole.salt(),
+                whole.arrivals(),
+                whole.keyId(),
+                whole.epochs());
         cache.add(key, index, bytes.length - whole.producers().length);
         return index;
     }

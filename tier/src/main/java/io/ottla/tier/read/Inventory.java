@@ -57,6 +57,9 @@ public final class Inventory {
 
     /** What is wrong with an entry's objects, in words. */
     public Optional<String> fault(Entry entry) throws IOException {
+        if (entry.inline().isPresent()) {
+            return Optional.empty();
+        }
         String offsets = "offsets " + entry.firstOffset() + " to " + (entry.nextOffset() - 1);
         Map<String, Long> sizes = of(Keys.partitionOf(entry.stem()));
         long bytes = 0;

@@ -3,72 +3,85 @@ package io.ottla.tier.read;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.Tiering;
 import io.ottla.storage.Arrivals;
-import io.ottla.storage.BatchRange;
-import io.ottla.storage.producer.AbortedTransaction;
-import io.ottla.tier.format.BackupKey;
 import io.ottla.tier.format.EmptyBatch;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Summary;
-import io.ottla.tier.store.StoreException;
+import io.ottla.tier.store.SideBySide;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** Reads a backup's batches in clear, from the first to the last. Waits for the store. */
-public record Loader(Indexes indexes, Optional<BackupKey> key) {
+public record Loader(Indexes indexes, SideBySide reads) {
     private static final long BYTES_AT_ONCE = 4 << 20;
+    private static final int ENTRIES_AT_ONCE = 1_024;
 
-    /** See {@link Tiering#load}. The pointer may end before its manifest does. */
+    /** Reads small entries side by side. */
+    public Loader(Indexes indexes) {
+        this(indexes, SideBySide.ofNode());
+    }
+
+    /** See {@link Tiering#load}. */
+    public Optional<Tiering.Loaded> load(TierPointer load, long offset, int lastEpoch) throws IOException {
+        int stored =
+                indexes.catalog(load.manifest().orElseThrow()).manifest().epochOf(Math.min(offset, load.end()) - 1);
+        boolean continues = lastEpoch < 0 || stored < 0 || lastEpoch == stored || lastEpoch == load.lastEpoch();
+        return continues ? Optional.of(load(load, offset)) : Optional.empty();
+    }
+
+    /** The same for a reader that has no log to compare. The pointer may end before its manifest does. */
     public Tiering.Loaded load(TierPointer load, long offset) throws IOException {
-        Entry entry = indexes.catalog(load.manifest().orElseThrow()).entryOf(Math.min(offset, load.end() - 1));
-        Summary summary = indexes.summary(entry);
-        List<AbortedTransaction> aborted = summary.aborted().stream()
-                .filter(one -> one.firstOffset() < load.end())
-                .toList();
+        Catalog catalog = indexes.catalog(load.manifest().orElseThrow());
+        Entry first = catalog.entryOf(Math.min(offset, load.end() - 1));
         if (offset >= load.end()) {
-            return new Tiering.Loaded(ByteBuffer.allocate(0), aborted, Arrivals.NONE);
+            return new Tiering.Loaded(
+                    ByteBuffer.allocate(0),
+                    indexes.summary(first).aborted().stream()
+                            .filter(one -> one.firstOffset() < load.end())
+                            .toList(),
+                    Arrivals.NONE);
         }
-        int index = summary.chunkOf(offset);
-        ByteBuffer batches = index == summary.chunks().size()
-                ? ByteBuffer.allocate(0)
-                : between(
-                        read(Chunks.of(entry, summary, index, BYTES_AT_ONCE, Long.MAX_VALUE), summary),
-                        offset,
-                        load.end());
+        List<Entry> entries = new ArrayList<>(List.of(first));
+        long[] bytes = {first.bytes()};
+        catalog.visit(span -> span.nextOffset() > first.nextOffset() && span.firstOffset() < load.end(), entry -> {
+            bytes[0] += entry.bytes();
+            return bytes[0] <= BYTES_AT_ONCE && entries.size() < ENTRIES_AT_ONCE && entries.add(entry);
+        });
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        List<Arrivals.Mark> arrivals = new ArrayList<>();
+        for (Read read : reads.all(entries, entry -> read(entry, offset))) {
+            read.batches().writeTo(all);
+            arrivals.addAll(read.summary().arrivals());
+        }
+        ByteBuffer batches = between(ByteBuffer.wrap(all.toByteArray()), offset, load.end());
         // Compaction may have taken the last batches before an end, and their offsets must not be given again.
         return new Tiering.Loaded(
                 batches.hasRemaining()
                         ? batches
                         : ByteBuffer.wrap(
-                                EmptyBatch.of(offset, Math.min(entry.nextOffset(), load.end()) - 1, load.lastEpoch())),
-                aborted,
-                new Arrivals(summary.arrivals()));
+                                EmptyBatch.of(offset, Math.min(first.nextOffset(), load.end()) - 1, load.lastEpoch())),
+                List.of(),
+                new Arrivals(arrivals));
     }
 
-    private ByteBuffer read(Chunks chunks, Summary summary) throws IOException {
-        ByteArrayOutputStream stored = new ByteArrayOutputStream((int) chunks.bytes());
-        chunks.load(indexes.store(), stored);
-        byte[] bytes = stored.toByteArray();
-        if (summary.salt().isEmpty()) {
-            return ByteBuffer.wrap(bytes);
+    private record Read(Summary summary, ByteArrayOutputStream batches) {}
+
+    /** The first chunks from an offset on. They are all that the entry has, if it is not read alone. */
+    private Read read(Entry entry, long offset) throws IOException {
+        Summary summary = indexes.summary(entry);
+        ByteArrayOutputStream batches = new ByteArrayOutputStream((int) Math.min(entry.bytes(), BYTES_AT_ONCE));
+        for (int index = summary.chunkOf(offset);
+                index < summary.chunks().size() && (batches.size() == 0 || entry.bytes() <= BYTES_AT_ONCE); ) {
+            Chunks chunks = Chunks.of(entry, summary, index, BYTES_AT_ONCE, Long.MAX_VALUE);
+            chunks.load(indexes, batches);
+            index += chunks.ranges().size();
         }
-        BackupKey known = key.orElseThrow(() -> new StoreException(
-                StoreException.Kind.DAMAGED, "it is encrypted, and this node has no ottla.backup.key"));
-        ByteBuffer clear = ByteBuffer.allocate(bytes.length);
-        int position = 0;
-        for (BatchRange range : chunks.ranges()) {
-            clear.put(known.open(
-                    summary.salt().get(),
-                    range.firstOffset(),
-                    Arrays.copyOfRange(bytes, position, position + range.bytes())));
-            position += range.bytes();
-        }
-        return clear.flip();
+        return new Read(summary, batches);
     }
 
     private static ByteBuffer between(ByteBuffer batches, long from, long below) {

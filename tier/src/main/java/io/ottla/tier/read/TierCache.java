@@ -323,7 +323,7 @@ public final class TierCache {
         try {
             relieveDisk();
             DetachedSegment file =
-                    folder.load(range.chunks, context.indexes(range.priority).store(), range.priority == Priority.READ);
+                    folder.load(range.chunks, context.indexes(range.priority), range.priority == Priority.READ);
             synchronized (this) {
                 range.file = file;
                 space.loaded(range, context.uptimeMs());

@@ -80,7 +80,7 @@ final class TimeSearch {
     private ByteBuffer chunk(Entry entry, Summary summary, int index) throws IOException {
         Chunks one = Chunks.of(entry, summary, index, 0, 0);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(Math.toIntExact(one.bytes()));
-        one.load(indexes.store(), bytes);
+        one.load(indexes, bytes);
         return ByteBuffer.wrap(bytes.toByteArray());
     }
 }

@@ -49,15 +49,7 @@ public record Chain(long start, long end, List<Entry> entries, List<Chain.Gap> g
         List<Entry> closed = new ArrayList<>();
         long next = start;
         for (Entry one : entries) {
-            closed.add(new Entry(
-                    Math.min(next, one.firstOffset()),
-                    one.nextOffset(),
-                    one.bytes(),
-                    one.maxTimestampMs(),
-                    one.newestMs(),
-                    one.stem(),
-                    one.pieces(),
-                    one.checksum()));
+            closed.add(one.from(next));
             next = one.nextOffset();
         }
         return new Chain(start, end, closed, List.of());

@@ -61,15 +61,22 @@ final class EpochSearch {
     private Ends inEntry(Entry entry) throws IOException {
         Summary summary = indexes.summary(entry);
         if (summary.salt().isPresent()) {
-            // A load takes the epochs from the batches, and needs none in the manifest.
-            return new Ends(RecordBatch.NO_PARTITION_LEADER_EPOCH, RecordBatch.NO_PARTITION_LEADER_EPOCH);
+            // A load takes the epochs from the batches, so only the summaries of tiered topics have them.
+            summary.epochs()
+                    .forEach(start ->
+                            starts.merge(start.epoch(), Math.max(start.offset(), entry.firstOffset()), Math::min));
+            return summary.epochs().isEmpty()
+                    ? new Ends(RecordBatch.NO_PARTITION_LEADER_EPOCH, RecordBatch.NO_PARTITION_LEADER_EPOCH)
+                    : new Ends(
+                            summary.epochs().get(0).epoch(),
+                            summary.epochs().get(summary.epochs().size() - 1).epoch());
         }
         return search(summary.chunks().size(), index -> inChunk(Chunks.of(entry, summary, index, 0, Long.MAX_VALUE)));
     }
 
     private Ends inChunk(Chunks chunk) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        chunk.load(indexes.store(), bytes);
+        chunk.load(indexes, bytes);
         int first = Integer.MAX_VALUE;
         int last = RecordBatch.NO_PARTITION_LEADER_EPOCH;
         for (RecordBatch batch : MemoryRecords.readableRecords(ByteBuffer.wrap(bytes.toByteArray()))

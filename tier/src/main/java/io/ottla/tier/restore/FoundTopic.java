@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
@@ -44,10 +46,20 @@ public record FoundTopic(
 
     /** The id that the topic had. */
     public Uuid topicId() {
-        return newest.topic()
-                .backup()
-                .map(TopicFacts.Backup::topicId)
-                .orElseGet(() -> Uuid.fromString(folder.substring(folder.lastIndexOf('/') + 1)));
+        return newest.topic().backup().map(TopicFacts.Backup::topicId).orElseGet(this::folderId);
+    }
+
+    /** The id that the metadata has its folder under. */
+    public Uuid folderId() {
+        return Keys.idOf(folder);
+    }
+
+    /** Those of the keys that its records need. */
+    public Set<String> keyIds() {
+        return Stream.concat(
+                        newest.topic().backup().map(TopicFacts.Backup::keyId).filter(id -> !id.isEmpty()).stream(),
+                        pointers().stream().flatMap(pointer -> pointer.totals().keyIds().stream()))
+                .collect(Collectors.toSet());
     }
 
     /** A time before which its manifests lack no record. */

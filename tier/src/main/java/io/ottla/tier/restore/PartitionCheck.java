@@ -78,7 +78,7 @@ public record PartitionCheck(
         Summary summary = indexes.summary(entry);
         for (int index = 0; index < summary.chunks().size(); ) {
             Chunks chunks = Chunks.of(entry, summary, index, LOAD_BYTES, Long.MAX_VALUE);
-            chunks.load(indexes.store(), OutputStream.nullOutputStream());
+            chunks.copy(indexes.store(), OutputStream.nullOutputStream());
             index += chunks.ranges().size();
         }
         return true;

@@ -123,7 +123,9 @@ final class Remains {
                         maxTimestampMs, new Arrivals(summary.arrivals()).lastBelowMs(Long.MAX_VALUE, nowMs), nowMs),
                 stem,
                 chunks.get(chunks.size() - 1).piece() + 1,
-                TierCodec.checksum(bytes));
+                TierCodec.checksum(bytes),
+                summary.keyId(),
+                Optional.empty());
     }
 
     private long firstOffset(String piece) throws IOException {

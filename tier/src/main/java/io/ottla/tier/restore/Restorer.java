@@ -9,6 +9,7 @@ import io.ottla.tier.format.TakeOver;
 import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.store.SideBySide;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -58,6 +58,11 @@ public record SavedStates(ObjectStore store, Keys keys) {
             return true;
         }
 
+        /** Whether an earlier state had records that the logs have lost since. A restore in place takes its offsets. It is asked after {@link #fill}. */
+        default boolean isAhead(StateIndex earlier) throws IOException {
+            return false;
+        }
+
         /** How many states before that one a restore may need too. */
         default int spareStates() {
             return 0;
@@ -127,11 +132,31 @@ public record SavedStates(ObjectStore store, Keys keys) {
         writer.finish(nowMs);
         List<Folder> forOffsets = forOffsets(whole, source);
         for (Folder old : whole.stream().skip(NEWEST - 1).toList()) {
-            if (!kept.contains(old) && !forOffsets.contains(old)) {
+            if (!kept.contains(old) && !forOffsets.contains(old) && !isAhead(old, source)) {
                 delete(old, own.getOrDefault(old, List.of()));
             }
         }
         return !kept.isEmpty();
+    }
+
+    private boolean isAhead(Folder folder, Source source) throws IOException {
+        try {
+            return source.isAhead(index(folder));
+        } catch (StoreException failure) {
+            failure.rethrowUnlessOfObject();
+            return false;
+        }
+    }
+
+    /** The states of the cluster that has this store id, newest first. Their parts are not read. */
+    List<StateIndex> indexes(String storeId) throws IOException {
+        List<StateIndex> found = new ArrayList<>();
+        for (Map.Entry<Folder, List<String>> state : list(storeId).entrySet()) {
+            if (state.getValue().contains(state.getKey().name() + INDEX)) {
+                found.add(index(state.getKey()));
+            }
+        }
+        return found;
     }
 
     /** The newest state whose records are all stored, or else the oldest, and some that follow it (safety rule D3). */

@@ -17,13 +17,18 @@ public record StatePart(
         List<Acl> acls,
         List<String> untieredTopics,
         List<Tiered> tieredTopics,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Backup> backup) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Backup> backup,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Untiered> untieredEnds) {
 
     /** A part that 0.2.0 wrote has no tiered topics. */
     public StatePart {
         tieredTopics = Objects.requireNonNullElse(tieredTopics, List.of());
         backup = Objects.requireNonNullElse(backup, List.of());
+        untieredEnds = Objects.requireNonNullElse(untieredEnds, List.of());
     }
+
+    /** Where the logs of a topic that the store has nothing of ended. Versions before 0.5.0 save only its name. */
+    public record Untiered(String name, List<Long> logEnds) {}
 
     /**
      * A topic in the store, where each of its partitions starts and ends in the store, and the folders that it has taken over.

@@ -32,6 +32,7 @@ public final class StateWriter {
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
+                new ArrayList<>(),
                 new ArrayList<>());
     }
 
@@ -73,11 +74,12 @@ public final class StateWriter {
         roomFor(StateIndex.Kind.UNTIERED_TOPICS, 0).backup().add(backup);
     }
 
-    /** Adds the name of a topic whose records are not in the store. */
-    public void addUntiered(String topic) throws IOException {
-        roomFor(StateIndex.Kind.UNTIERED_TOPICS, topic.length())
-                .untieredTopics()
-                .add(topic);
+    /** Adds a topic whose records are not in the store. */
+    public void add(StatePart.Untiered topic) throws IOException {
+        StatePart part =
+                roomFor(StateIndex.Kind.UNTIERED_TOPICS, topic.toString().length());
+        part.untieredTopics().add(topic.name());
+        part.untieredEnds().add(topic);
     }
 
     private StatePart roomFor(StateIndex.Kind wanted, long size) throws IOException {

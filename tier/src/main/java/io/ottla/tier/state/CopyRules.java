@@ -6,8 +6,9 @@ import io.ottla.storage.LogView;
 import io.ottla.storage.config.LogConfig;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
-/** Decides about the backup's copy of one partition. The log always wins. */
+/** Decides about the backup's copy of one partition. */
 public final class CopyRules {
     /** So many uncopied bytes begin a round at once. */
     public static final long ROUND_BYTES = 128 << 20;
@@ -21,7 +22,14 @@ public final class CopyRules {
 
     private static final int BYTES_PER_OVERHEAD = 1 << 20;
 
+    private static final Pattern REWRITTEN = Pattern.compile("(?i).*-placement|.*connect.*status|mm2-status\\..*");
+
     private CopyRules() {}
+
+    /** Whether Connect writes this topic anew whenever it starts, so that nobody misses its earlier records. */
+    public static boolean isRewrittenAtStart(String topic) {
+        return REWRITTEN.matcher(topic).matches();
+    }
 
     /** Why the log does not continue the copy, as after an unclean election. */
     public static Optional<String> divergence(LogView log, TierPointer copy) {

@@ -39,9 +39,16 @@ public record StoreHistory(
                 && tier.manifest().map(last -> last.isWrittenBy(beforeSkip)).orElse(beforeSkip >= 0);
     }
 
-    /** The same for the greatest manifest. */
+    /**
+     * The same for the greatest manifest. Older folders may also have started as they were: without an unclean election, no other cause
+     * lets a leader lack the records of an earlier one's round.
+     */
     public boolean mayBeForgotten(TierPointer tier) {
-        return newest().filter(one -> mayBeForgotten(tier, leader.epoch(), one.version(), one.leaderEpoch()))
+        return newest().filter(one -> mayBeForgotten(tier, leader.epoch(), one.version(), one.leaderEpoch())
+                        || (one.version() > tier.version()
+                                && tier.cut().isEmpty()
+                                && leader.uncleanEpoch() <= one.leaderEpoch()
+                                && one.leaderEpoch() < leader.epoch()))
                 .isPresent();
     }
 
@@ -72,11 +79,12 @@ public record StoreHistory(
     /**
      * The partition's leadership in the metadata.
      *
+     * @param uncleanEpoch of the last unclean election
      * @param writer the mark in the leader's stamps, if this process leads
      */
-    public record Leader(int epoch, OptionalInt writer) {
+    public record Leader(int epoch, int uncleanEpoch, OptionalInt writer) {
         /** Fits every manifest. */
-        public static final Leader UNKNOWN = new Leader(Integer.MAX_VALUE, OptionalInt.empty());
+        public static final Leader UNKNOWN = new Leader(Integer.MAX_VALUE, Integer.MAX_VALUE, OptionalInt.empty());
     }
 
     /** The greatest manifest. */

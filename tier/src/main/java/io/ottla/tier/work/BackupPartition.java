@@ -2,6 +2,7 @@ package io.ottla.tier.work;
 
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.tier.Copy;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TopicBackup;
 import io.ottla.storage.LogView;
 import io.ottla.tier.state.Blockage;
@@ -85,8 +86,7 @@ final class BackupPartition {
         TopicBackup backup = host.image().tiers().backup(id.topicId());
         if (backup.load(id.partition())
                 .filter(load -> isGivenUp(backup)
-                        || log().filter(log -> log.lastStableOffset() >= load.next())
-                                .isPresent())
+                        || log().filter(log -> isOver(load, log)).isPresent())
                 .isPresent()) {
             ask(new TierChange.Loaded(id.topicId(), id.partition(), leaderEpoch));
         }
@@ -105,6 +105,11 @@ final class BackupPartition {
         status = copies || (!fits && topic.treatment() != BackupSettings.Treatment.TIERED)
                 ? Optional.of(new BackupStatus.Partition(id, 0, host.wallMs() - beganMs, blockage))
                 : Optional.empty();
+    }
+
+    /** A leader serves with a shorter log only if that has other records than the copy. */
+    private static boolean isOver(TierPointer load, LogView log) {
+        return log.lastStableOffset() >= load.next() || log.logEndOffset() < load.next();
     }
 
     /**

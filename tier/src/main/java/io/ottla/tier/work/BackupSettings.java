@@ -6,12 +6,17 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.TopicBackup;
+import io.ottla.limits.Capability;
 import io.ottla.limits.LetterTopic;
 import io.ottla.tier.format.BackupKey;
+import io.ottla.tier.format.Keyring;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 
@@ -25,7 +30,7 @@ public record BackupSettings(
         boolean enabled,
         Optional<Pattern> excluded,
         Optional<Pattern> encrypted,
-        Optional<BackupKey> key,
+        Keyring keys,
         String keyId,
         long intervalMs,
         long keepMs,
@@ -35,6 +40,10 @@ public record BackupSettings(
     /** The setting with the operator's key. */
     public static final String KEY = "ottla.backup.key";
 
+    /** The setting with the keys that only decrypt. */
+    public static final String FORMER_KEYS = "ottla.backup.former.keys";
+
+    private static final String LOST = "lost:";
     private static final int LEAST_KEY_CHARS = 32;
     private static final Pattern CONNECT_CONFIGS = Pattern.compile("(?i).*connect.*configs?");
 
@@ -58,17 +67,54 @@ public record BackupSettings(
         Optional<String> text = settings.findSecret(KEY).map(String::strip);
         Optional<BackupKey> key =
                 text.filter(one -> one.length() >= LEAST_KEY_CHARS).map(BackupKey::new);
+        Map<Boolean, List<String>> former = settings.findSecret(FORMER_KEYS).stream()
+                .flatMap(list -> Stream.of(list.split(",")))
+                .map(String::strip)
+                .filter(one -> !one.isEmpty())
+                .collect(Collectors.partitioningBy(one -> one.startsWith(LOST)));
         return new BackupSettings(
                 settings.getBoolean(ENABLE),
                 pattern(settings, "ottla.backup.exclude"),
                 pattern(settings, "ottla.backup.encrypt.topics"),
-                key,
+                new Keyring(
+                        key,
+                        former.getOrDefault(false, List.of()).stream()
+                                .map(BackupKey::new)
+                                .toList(),
+                        former.getOrDefault(true, List.of()).stream()
+                                .map(one -> one.substring(LOST.length()))
+                                .collect(Collectors.toSet())),
                 key.map(BackupKey::id).orElse(""),
                 settings.getLong("ottla.backup.interval.ms"),
                 settings.getLong("ottla.backup.retention.ms"),
                 text.filter(one -> key.isEmpty())
                         .map(one -> KEY + " has fewer than " + LEAST_KEY_CHARS
                                 + " characters, so secrets are left out; 'openssl rand -base64 32' makes a key"));
+    }
+
+    /** The key for what is new. */
+    public Optional<BackupKey> key() {
+        return keys.current();
+    }
+
+    /** Why a broker with these settings could not read a tiered topic, whose objects are the only copy. */
+    public Optional<String> missingKey(MetadataImage image) {
+        for (var tiered : image.tiers().topics().entrySet()) {
+            Optional<String> missing = tiered.getValue().pointers().values().stream()
+                    .flatMap(pointer -> pointer.totals().keyIds().stream())
+                    .filter(id -> !keys.has(id) && !keys.lost().contains(id))
+                    .findAny();
+            Optional<TopicImage> topic = image.topics()
+                    .topic(tiered.getKey())
+                    .filter(any -> tiered.getValue().enabled());
+            if (missing.isPresent() && topic.isPresent()) {
+                return Optional.of("The tiered topic " + topic.get().name()
+                        + " has records that are encrypted with a key which this node lacks. Set that key as " + KEY
+                        + ", or add it to " + FORMER_KEYS + ". If it is lost, add " + LOST + missing.get()
+                        + " there; those records then cannot be read.");
+            }
+        }
+        return Optional.empty();
     }
 
     private static Optional<Pattern> pattern(BrokerSettings settings, String name) {
@@ -94,8 +140,9 @@ public record BackupSettings(
         if (tiered) {
             return Treatment.TIERED;
         }
-        if (origins.stream().anyMatch(one -> isSecret(image, one))) {
-            return key.isPresent() ? Treatment.ENCRYPTED : Treatment.LACKS_KEY;
+        if ((key().isPresent() && image.allows(Capability.WHOLE_BACKUP))
+                || origins.stream().anyMatch(one -> isSecret(image, one))) {
+            return key().isPresent() ? Treatment.ENCRYPTED : Treatment.LACKS_KEY;
         }
         return Treatment.CLEAR;
     }

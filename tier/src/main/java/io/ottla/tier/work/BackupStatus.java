@@ -12,11 +12,12 @@ import org.apache.kafka.common.TopicIdPartition;
  * How a node's work on the backup stands.
  *
  * @param fault what is wrong with its settings or the cluster's level
+ * @param onlyCopies the topics that lack records of a former copy
  * @param partitions those that it leads and copies. Tiered ones are not among them
  */
-public record BackupStatus(Optional<String> fault, List<BackupStatus.Partition> partitions) {
+public record BackupStatus(Optional<String> fault, List<BackupStatus.Partition> partitions, List<String> onlyCopies) {
     /** Of a node without a backup. */
-    public static final BackupStatus NONE = new BackupStatus(Optional.empty(), List.of());
+    public static final BackupStatus NONE = new BackupStatus(Optional.empty(), List.of(), List.of());
 
     /**
      * One partition.
@@ -33,6 +34,12 @@ public record BackupStatus(Optional<String> fault, List<BackupStatus.Partition> 
 
     void look(long nowMs, boolean storeFails, Consumer<Finding> found) {
         fault.ifPresent(text -> found.accept(Finding.of(WarningKind.TIERED_STORAGE, "the backup", text, 0)));
+        onlyCopies.forEach(topic -> found.accept(Finding.of(
+                WarningKind.TIERED_STORAGE,
+                "topic " + topic,
+                "a former copy in the backup has records that the topic lacks. 'ottla tier restore --in-place' brings them back or says how; 'ottla tier erase --topic "
+                        + topic + "' gives them up",
+                0)));
         for (Partition partition : partitions) {
             partition
                     .blockage()

@@ -110,11 +110,6 @@ final class Backups {
     }
 
     /** From any thread. */
-    BackupSettings settings() {
-        return settings;
-    }
-
-    /** From any thread. */
     BackupStatus status() {
         Optional<String> fault = host.image().allows(Capability.BACKUP)
                 ? settings.fault()
@@ -123,6 +118,7 @@ final class Backups {
                 fault.filter(any -> settings.enabled()),
                 led.values().stream()
                         .flatMap(partition -> partition.status().stream())
-                        .toList());
+                        .toList(),
+                janitor.onlyCopies());
     }
 }

@@ -4,7 +4,6 @@ import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.tier.Tombstone;
 import io.ottla.tier.copy.Purge;
-import io.ottla.tier.format.Retirement;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.store.Priority;
@@ -12,16 +11,17 @@ import io.ottla.tier.store.Reasons;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
@@ -45,9 +45,7 @@ final class Janitor {
     /** The deleted topics whose purge has been put off once. */
     private final Set<Uuid> doubted = new HashSet<>();
 
-    /** Since when the store has kept each kept tombstone, by the wall clock. */
-    private final Map<Uuid, Long> keptSinceMs = new HashMap<>();
-
+    private final Map<Uuid, Keeping> kept = new ConcurrentHashMap<>();
     private final LongAdder sweptBytes = new LongAdder();
     private int jobs;
     private int sweeps;
@@ -122,10 +120,12 @@ final class Janitor {
         }
         MetadataImage image = host.image();
         doubted.retainAll(image.tiers().tombstones().keySet());
-        keptSinceMs.keySet().retainAll(image.tiers().tombstones().keySet());
+        kept.keySet().removeIf(id -> !image.tiers().tombstones().containsKey(id) || !isChosen(image, id.hashCode()));
         image.tiers().tombstones().forEach((topicId, tombstone) -> {
             if (jobs < MAX_JOBS && isChosen(image, topicId.hashCode()) && !purging.contains(topicId)) {
-                tombstone.kept().ifPresentOrElse(why -> keep(image, topicId, why), () -> purge(topicId, tombstone));
+                tombstone
+                        .kept()
+                        .ifPresentOrElse(why -> keep(image, topicId, tombstone), () -> purge(topicId, tombstone));
             }
         });
         if (nowMs >= lateWritesDueMs) {
@@ -165,28 +165,32 @@ final class Janitor {
                 () -> dropped.add(due));
     }
 
-    /** Notes in the store since when a folder is only kept, and gives it up when its time is over (safety rule T4). */
-    private void keep(MetadataImage image, Uuid id, Tombstone.Kept why) {
-        Long sinceMs = keptSinceMs.get(id);
-        if (sinceMs == null) {
-            String folder = shared.binding().keys().topic(id);
-            AtomicLong noted = new AtomicLong(host.wallMs());
+    /** The topics that lack records of a kept copy; from any thread. */
+    List<String> onlyCopies() {
+        return kept.values().stream()
+                .flatMap(one -> one.lackingTopic().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private void keep(MetadataImage image, Uuid id, Tombstone tombstone) {
+        Optional<Keeping> known = Optional.ofNullable(kept.get(id));
+        if (known.filter(one -> one.holdsFor(image)).isEmpty()) {
             purging.add(id);
+            AtomicReference<Keeping> seen = new AtomicReference<>();
             run(
                     indexes -> {
-                        if (indexes.otherOwner(folder).isEmpty()) {
-                            noted.set(new Retirement(why, noted.get())
-                                    .putOnce(indexes.store(), folder)
-                                    .sinceMs());
-                        }
+                        seen.set(Keeping.look(
+                                indexes, shared.binding().keys(), image, id, tombstone, known, host.wallMs()));
                         return 0;
                     },
                     () -> {
-                        keptSinceMs.put(id, noted.get());
+                        kept.put(id, Objects.requireNonNull(seen.get()));
                         purging.remove(id);
                     },
                     () -> purging.remove(id));
-        } else if (host.wallMs() - sinceMs >= host.settings().getLong("ottla.backup.retention.ms")
+        } else if (known.get().isOver(host.wallMs(), host.settings().getLong("ottla.backup.retention.ms"))
                 && !image.tiers().isLoadedFrom(id)) {
             purging.add(id);
             shared.commits().send(new TierChange.Erase(id), accepted -> purging.remove(id));

@@ -226,7 +226,8 @@ final class LedPartition implements Rounds.Owner {
                         due,
                         Expiry.localBytes(pointer, log.local().segments()),
                         log.keptFrom(),
-                        wholeMs(log.local(), end, nowMs)));
+                        wholeMs(log.local(), end, nowMs),
+                        host.image().allows(Capability.WHOLE_BACKUP)));
         Round.Task task = new Round.Task(
                 folder,
                 leaderEpoch,

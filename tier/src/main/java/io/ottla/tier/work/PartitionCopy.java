@@ -4,16 +4,19 @@ import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.limits.Capability;
 import io.ottla.storage.LogView;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.tier.copy.BackupSource;
+import io.ottla.tier.copy.ProgressListener;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
 import io.ottla.tier.format.TopicFacts;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.state.CopyRules;
+import io.ottla.tier.state.StoreHistory;
 import io.ottla.tier.state.WholeMarks;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
@@ -155,11 +158,15 @@ final class PartitionCopy implements Rounds.Owner {
     }
 
     private Listed listed(Indexes indexes, TierPointer pointer) throws IOException {
-        Optional<String> objection = new Sweep(indexes, sweeps.folder(), sweeps::pointer, sweeps::leader)
-                .history()
-                .objection(pointer, 0)
-                .map(PartitionCopy::ofObjection);
-        Optional<ManifestName> name = pointer.manifest().filter(any -> objection.isEmpty());
+        StoreHistory history = new Sweep(indexes, sweeps.folder(), sweeps::pointer, sweeps::leader).history();
+        Optional<String> objection = history.objection(pointer, 0).map(PartitionCopy::ofObjection);
+        if (objection.isEmpty() && history.newestVersion() > pointer.version()) {
+            // The metadata may have forgotten this round, and the log its records.
+            TierPointer newer =
+                    indexes.catalog(history.newest().orElseThrow().key()).pointer();
+            objection = CopyRules.divergence(log.get().orElseThrow(ProgressListener.Voided::new), newer);
+        }
+        Optional<ManifestName> name = objection.isEmpty() ? pointer.manifest() : Optional.empty();
         return new Listed(
                 objection,
                 name.isPresent()
@@ -183,6 +190,7 @@ final class PartitionCopy implements Rounds.Owner {
                 config,
                 topic.settings().key().filter(key -> !place.copy().keyId().isEmpty()),
                 renews,
+                host.image().allows(Capability.WHOLE_BACKUP),
                 marks,
                 host::wallMs);
         long beganMs = host.uptimeMs();

@@ -137,6 +137,7 @@ final class PartitionSweeps {
         return partition()
                 .map(now -> new StoreHistory.Leader(
                         now.leaderEpoch(),
+                        now.uncleanEpoch(),
                         now.leader() == shared.host().nodeId()
                                 ? OptionalInt.of(shared.tools().writer())
                                 : OptionalInt.empty()))

@@ -1,6 +1,7 @@
 package io.ottla.tier.work;
 
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.tier.format.Keyring;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
@@ -22,6 +23,7 @@ public final class StoreBinding {
     private final Keys keys;
     private final Supplier<MetadataImage> image;
     private final IndexCache cache;
+    private final Keyring keyring;
     private volatile Optional<String> found = Optional.empty();
 
     /** A binding to whatever the node's settings lead to. Long jobs repeat a failed request after a pause. */
@@ -30,7 +32,9 @@ public final class StoreBinding {
             PatientStore.Pause pause,
             Keys keys,
             Supplier<MetadataImage> image,
-            IndexCache cache) {
+            IndexCache cache,
+            Keyring keyring) {
+        this.keyring = keyring;
         this.stores = priority -> switch (priority) {
             case UPLOAD, OPERATOR, DELETION -> new PatientStore(stores.apply(priority), pause);
             // Their callers repeat them, and report the first failure.
@@ -56,7 +60,7 @@ public final class StoreBinding {
         if (!finds(storeId, priority)) {
             throw foreign(storeId);
         }
-        return new Indexes(stores.apply(priority), cache);
+        return new Indexes(stores.apply(priority), cache, keyring);
     }
 
     /** Work that writes or deletes. */
@@ -74,7 +78,7 @@ public final class StoreBinding {
     /** For reading. It relies on the last look, because checksums reveal any other object. */
     public Indexes forReads(Priority priority) throws IOException {
         return found.isPresent() && found.equals(image.get().tiers().storeId())
-                ? new Indexes(stores.apply(priority), cache)
+                ? new Indexes(stores.apply(priority), cache, keyring)
                 : forChanges(priority);
     }
 

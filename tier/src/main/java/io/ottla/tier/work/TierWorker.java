@@ -362,11 +362,6 @@ public final class TierWorker {
                         host.image().tiers().isInUse() ? firstListings : CompletableFuture.completedFuture(null));
     }
 
-    /** What the node's settings say of the backup; from any thread. */
-    public BackupSettings backupSettings() {
-        return backups.settings();
-    }
-
     /** How the work stands; from any thread. */
     public WorkStatus status() {
         TiersImage tiers = host.image().tiers();

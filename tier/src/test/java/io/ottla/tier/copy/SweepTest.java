@@ -53,7 +53,7 @@ class SweepTest {
     }
 
     private Sweep sweep() {
-        return new Sweep(indexes, FOLDER, () -> pointer, () -> new StoreHistory.Leader(5, OptionalInt.of(1)));
+        return new Sweep(indexes, FOLDER, () -> pointer, () -> new StoreHistory.Leader(5, 0, OptionalInt.of(1)));
     }
 
     private List<String> keys() throws IOException {

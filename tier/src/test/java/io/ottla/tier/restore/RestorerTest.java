@@ -10,6 +10,7 @@ import io.ottla.tier.format.TopicFacts;
 import io.ottla.tier.store.Content;
 import io.ottla.tier.store.DirectoryStore;
 import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.store.SideBySide;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

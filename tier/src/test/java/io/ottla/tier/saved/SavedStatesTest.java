@@ -31,7 +31,7 @@ class SavedStatesTest {
     }
 
     private void save(String storeId, long timeMs) throws IOException {
-        states.save(storeId, timeMs, writer -> writer.addUntiered("topic"));
+        states.save(storeId, timeMs, writer -> writer.add(new StatePart.Untiered("topic", List.of())));
     }
 
     private List<Path> files() throws IOException {
@@ -76,7 +76,7 @@ class SavedStatesTest {
         return states.save("s", timeMs, new SavedStates.Source() {
             @Override
             public void fill(StateWriter writer) throws IOException {
-                writer.addUntiered("topic");
+                writer.add(new StatePart.Untiered("topic", List.of()));
             }
 
             @Override
@@ -107,7 +107,7 @@ class SavedStatesTest {
         save("s", 1);
         for (int attempt = 0; attempt < 10; attempt++) {
             assertThatThrownBy(() -> states.save("s", 2, writer -> {
-                        writer.addUntiered("topic");
+                        writer.add(new StatePart.Untiered("topic", List.of()));
                         writer.add(new StatePart.Group("group", false, List.of(), Map.of()));
                         throw new IOException("a coordinator is down");
                     }))

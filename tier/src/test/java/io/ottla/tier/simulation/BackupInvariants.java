@@ -12,6 +12,7 @@ import io.ottla.storage.LogView;
 import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.read.Loader;
+import io.ottla.tier.store.SideBySide;
 import io.ottla.tier.work.BackupSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,8 +51,11 @@ final class BackupInvariants {
         this.world = cluster.world;
         this.compacted = cluster.shape.topicSettings().get("cleanup.policy").contains("compact");
         this.loader = new Loader(
-                new Indexes(cluster.store.bucket, new IndexCache(() -> 0)),
-                BackupSettings.of(cluster.shape.broker()).key());
+                new Indexes(
+                        cluster.store.bucket,
+                        new IndexCache(() -> 0),
+                        BackupSettings.of(cluster.shape.broker()).keys()),
+                SideBySide.ONE_BY_ONE);
         cluster.afterChange = this::changed;
         cluster.beforeDeletion = this::deleting;
     }

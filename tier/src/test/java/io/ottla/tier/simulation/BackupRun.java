@@ -2,6 +2,7 @@ package io.ottla.tier.simulation;
 
 import static io.ottla.tier.simulation.Invariant.T11_ALL_PROGRESSES;
 import static io.ottla.tier.simulation.Invariant.T14_RESTORES_ARE_WHOLE;
+import static io.ottla.tier.simulation.Invariant.T4_ONLY_UNNAMED_OBJECTS_GO;
 
 import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.Controller;
@@ -14,6 +15,7 @@ import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TierTotals;
 import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.actors.metadata.tier.Tombstone;
 import io.ottla.actors.metadata.tier.TopicBackup;
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.limits.Capability;
@@ -59,6 +61,7 @@ final class BackupRun {
     private Optional<Uuid> deleted = Optional.empty();
     private Optional<TierPointer> loading = Optional.empty();
     private Optional<Copy> copy = Optional.empty();
+    private Optional<Uuid> lostCopy = Optional.empty();
 
     BackupRun(long seed) {
         world = new World(seed, Optional.empty());
@@ -70,7 +73,8 @@ final class BackupRun {
 
     Set<World.Event> run() {
         world.trace("SHAPE", cluster.shape.topicSettings());
-        journal.append(new MetadataEvent.ClusterLevelRaised(Capability.BACKUP.level()));
+        journal.append(new MetadataEvent.ClusterLevelRaised(
+                world.oneOf(List.of(Capability.BACKUP, Capability.WHOLE_BACKUP)).level()));
         cluster.nodes.forEach(node -> node.start(cluster));
         Controller.NewTopic topic = new Controller.NewTopic(
                 Journal.TOPIC, -1, -1, Map.of(0, List.of(1, 2, 3)), cluster.shape.topicSettings());
@@ -98,6 +102,7 @@ final class BackupRun {
         LogView before = cluster.leader().orElseThrow().log();
         Set<Long> left = BackupInvariants.offsets(Batch.local(before, before.logStartOffset()), 0);
         world.skipADay();
+        eraseWhatWasLost();
         await("sweeping", () -> isWhole() && garbage().isEmpty());
         await(
                 "the deletion of what compaction has removed",
@@ -123,6 +128,32 @@ final class BackupRun {
         return world.seen;
     }
 
+    /** Former copies with lost records outlast their time, and are named, until an operator erases them. */
+    private void eraseWhatWasLost() {
+        if (lostCopy.isPresent()) {
+            await(
+                    "the warning",
+                    () -> cluster.processes().stream()
+                            .anyMatch(process -> !process.worker
+                                    .status()
+                                    .backup()
+                                    .onlyCopies()
+                                    .isEmpty()));
+            world.run(5_000);
+            world.check(
+                    Optional.ofNullable(journal.image().tiers().tombstones().get(lostCopy.get()))
+                            .flatMap(Tombstone::kept)
+                            .isPresent(),
+                    T4_ONLY_UNNAMED_OBJECTS_GO,
+                    "the only copy of lost records is erased");
+        }
+        journal.image().tiers().tombstones().forEach((id, tombstone) -> {
+            if (mayLose && tombstone.kept().equals(Optional.of(Tombstone.Kept.REPLACED))) {
+                journal.alter(1, journal.brokerEpoch(1), new TierChange.Erase(id));
+            }
+        });
+    }
+
     /** A replica that lacks copied records is elected, and its log grows past the copy's end before its worker looks. */
     private void replaceCopiedRecords() {
         Node behind = cluster.nodes.stream()
@@ -139,6 +170,8 @@ final class BackupRun {
                         .filter(leader -> pointer().next() == leader.log().logEndOffset())
                         .isPresent());
 
+        lostCopy = journal.image().tiers().storedAs(journal.topicId());
+        long lostEnd = pointer().end();
         keptDown = Optional.empty();
         behind.start(cluster);
         behind.process().orElseThrow().starvedUntilMs = world.nowMs() + 5_000;
@@ -152,6 +185,11 @@ final class BackupRun {
             produce(cluster.leader().orElseThrow());
         }
         await("the backup after an unclean election", this::isWhole);
+        lostCopy = lostCopy.filter(any -> pointer().start() < lostEnd
+                && cluster.shape
+                        .topicSettings()
+                        .getOrDefault("retention.ms", "-1")
+                        .equals("-1"));
     }
 
     private void step() {

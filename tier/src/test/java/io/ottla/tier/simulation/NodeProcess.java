@@ -17,6 +17,7 @@ import io.ottla.storage.directory.LogDirectory;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.state.DiskRelief;
+import io.ottla.tier.work.BackupSettings;
 import io.ottla.tier.work.Lane;
 import io.ottla.tier.work.StoreBinding;
 import io.ottla.tier.work.TierWorker;
@@ -77,7 +78,13 @@ final class NodeProcess implements WorkerHost {
         this.store = new FaultyStore(cluster, this);
         long indexBytes = world.oneOf(List.of(0, 10_000, 1 << 20));
         IndexCache indexes = new IndexCache(() -> indexBytes);
-        this.binding = new StoreBinding(priority -> store, pauseMs -> {}, cluster.store.keys, this::image, indexes);
+        this.binding = new StoreBinding(
+                priority -> store,
+                pauseMs -> {},
+                cluster.store.keys,
+                this::image,
+                indexes,
+                BackupSettings.of(cluster.shape.broker()).keys());
         this.reads = new NodeReads(this, indexes);
         LongSupplier stamps = world.breaks(BrokenRule.STAMPS_REPEAT) ? () -> 7 : world.random::nextLong;
         this.worker = new TierWorker(this, binding, new Round.Tools(cluster.shape.sizes(), Runnable::run, stamps));

@@ -16,11 +16,13 @@ import io.ottla.tier.read.Comparison;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.read.Loader;
 import io.ottla.tier.store.Priority;
+import io.ottla.tier.store.SideBySide;
 import io.ottla.tier.work.Lane;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -142,9 +144,8 @@ final class ReplicaLinks implements SimulatedFeed.Link, Brokers, Tiering {
     }
 
     @Override
-    public CompletableFuture<Loaded> load(TierPointer load, long offset) {
-        return ask(
-                indexes -> new Loader(indexes, process.worker.backupSettings().key()).load(load, offset));
+    public CompletableFuture<Optional<Loaded>> load(TierPointer load, long offset, int lastEpoch) {
+        return ask(indexes -> new Loader(indexes, SideBySide.ONE_BY_ONE).load(load, offset, lastEpoch));
     }
 
     /** Lets the store's answers arrive that are on their way. Returns whether there were any. */

@@ -38,8 +38,11 @@ record Shape(
         settings.put("file.delete.delay.ms", world.oneOf(List.of("0", "1000", "8000")));
         settings.put("ottla.tier.roll.ms", "3000");
         settings.put("remote.log.delete.on.disable", "true");
-        Sizes sizes =
-                new Sizes(world.oneOf(List.of(1, 200)), world.oneOf(List.of(250, 500)), world.oneOf(List.of(2, 5)));
+        Sizes sizes = new Sizes(
+                world.oneOf(List.of(1, 200)),
+                world.oneOf(List.of(250, 500)),
+                world.oneOf(List.of(2, 5)),
+                world.oneOf(List.of(0, 150, 250)));
         return new Shape(
                 sizes,
                 retentionMs,

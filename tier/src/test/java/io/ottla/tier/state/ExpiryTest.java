@@ -15,7 +15,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The store has the first three of five segments, and the disk still has the last three. */
 class ExpiryTest {
     private static final TierPointer STORED = new TierPointer(
-            3, 0, Optional.empty(), 0, 30, 0, new TierTotals(3, 300, 2_000, 10, 100, 0), Optional.empty(), 30);
+            3,
+            0,
+            Optional.empty(),
+            0,
+            30,
+            0,
+            new TierTotals(3, 300, 2_000, 10, 100, 0, List.of()),
+            Optional.empty(),
+            30);
     private static final List<LocalSegment> LOCAL = Replicas.segments(5).subList(2, 5);
 
     private static long start(long ms, long bytes, long highWatermark) {

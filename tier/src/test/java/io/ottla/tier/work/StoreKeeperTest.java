@@ -12,6 +12,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.tier.format.Keyring;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.state.Blockage;
@@ -88,8 +89,8 @@ class StoreKeeperTest {
             }
             return method.invoke(directory, arguments);
         });
-        StoreBinding binding =
-                new StoreBinding(priority -> store, ms -> {}, new Keys("c"), () -> bound, new IndexCache(() -> 0));
+        StoreBinding binding = new StoreBinding(
+                priority -> store, ms -> {}, new Keys("c"), () -> bound, new IndexCache(() -> 0), Keyring.NONE);
         binding.mark("id");
         return new StoreKeeper(prompt, binding, new Commits(prompt), () -> 1);
     }

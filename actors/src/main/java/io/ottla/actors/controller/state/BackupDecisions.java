@@ -18,6 +18,7 @@ import io.ottla.actors.metadata.tier.TopicBackup;
 import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -39,6 +40,10 @@ final class BackupDecisions {
         } else if (change instanceof TierChange.Loaded loaded) {
             requireLeader(image, broker, loaded.topicId(), loaded.partition(), loaded.leaderEpoch());
             return changed(List.of(new TierEvent.LoadChanged(loaded.topicId(), loaded.partition(), Optional.empty())));
+        } else if (change instanceof TierChange.Fill fill) {
+            return filled(image, fill);
+        } else if (change instanceof TierChange.Keep keep) {
+            return changed(kept(image.tiers(), keep.id()));
         } else if (change instanceof TierChange.Erase erase) {
             return changed(erased(image.tiers(), erase.id()));
         }
@@ -74,6 +79,31 @@ final class BackupDecisions {
                 .ifPresent(id -> events.add(new TierEvent.TopicSwitched(id, true)));
         events.add(new TierEvent.BackupChanged(topicId, wanted.to(), backup.origin()));
         return events;
+    }
+
+    private static List<MetadataEvent> filled(MetadataImage image, TierChange.Fill fill) {
+        PartitionImage partition = image.topics()
+                .topic(fill.topicId())
+                .flatMap(topic -> topic.partition(fill.partition()))
+                .orElseThrow(() ->
+                        new CommandRejectedException(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The partition is deleted."));
+        return List.of(
+                AfterRecovery.skipProducerIds(image),
+                changed(List.of(new TierEvent.LoadChanged(fill.topicId(), fill.partition(), Optional.of(fill.copy()))))
+                        .get(0),
+                new MetadataEvent.LeaderEpochRaised(
+                        fill.topicId(),
+                        List.of(fill.partition()),
+                        MirrorDraft.epochFarAbove(Math.max(fill.highestEpoch(), partition.leaderEpoch()))));
+    }
+
+    /** A tombstone without pointers owns every manifest of its folder. */
+    private static List<TierEvent> kept(TiersImage tiers, Uuid id) {
+        Tombstone known = tiers.tombstones()
+                .getOrDefault(id, new Tombstone(List.of(), Map.of(), Optional.of(Tombstone.Kept.REPLACED)));
+        return tiers.topics().containsKey(id)
+                ? List.of()
+                : List.of(new TierEvent.TombstoneLeft(id, known.adopted(), Map.of(), known.kept()));
     }
 
     private static List<TierEvent> erased(TiersImage tiers, Uuid id) {
@@ -118,7 +148,7 @@ final class BackupDecisions {
         return events;
     }
 
-    /** A new leader that has lost its log takes the records of its copy before it serves (safety rule D6). A mirror has its source. */
+    /** A leader that an operator elects uncleanly takes what it lacks from its copy before it serves (safety rule D6). A mirror has its source. */
     static List<MetadataEvent> refills(MetadataImage image, List<PartitionChange> elections) {
         TiersImage tiers = image.tiers();
         List<TierEvent> loads = new ArrayList<>();
@@ -127,7 +157,7 @@ final class BackupDecisions {
             int number = election.partition();
             PartitionImage before = topic.partition(number).orElseThrow();
             if (!before.hasLeader()
-                    && before.emptied().contains(election.leader())
+                    && (before.emptied().contains(election.leader()) || image.allows(Capability.WHOLE_BACKUP))
                     && !topic.mirrorState().mirrored()
                     && tiers.backup(topic.id()).load(number).isEmpty()) {
                 tiers.storedAs(topic.id())

@@ -2,8 +2,8 @@ package io.ottla.server.cli.tier;
 
 import io.ottla.server.cli.output.Table;
 import io.ottla.server.cli.output.Words;
-import io.ottla.tiernode.JobReport;
-import io.ottla.tiernode.TierStatus;
+import io.ottla.tiernode.job.JobReport;
+import io.ottla.tiernode.status.TierStatus;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

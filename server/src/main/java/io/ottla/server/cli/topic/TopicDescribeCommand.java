@@ -14,7 +14,7 @@ import io.ottla.server.cli.output.Table;
 import io.ottla.server.cli.output.Words;
 import io.ottla.server.cli.tier.TierApi;
 import io.ottla.server.cli.tier.TierTables;
-import io.ottla.tiernode.TierStatus;
+import io.ottla.tiernode.status.TierStatus;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;

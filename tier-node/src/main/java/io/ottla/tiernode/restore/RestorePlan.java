@@ -1,0 +1,139 @@
+package io.ottla.tiernode.restore;
+
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.tier.restore.FoundTopic;
+import io.ottla.tiernode.job.Action;
+import io.ottla.tiernode.job.JobReport;
+import io.ottla.tiernode.job.Plan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The steps of a restore, from its survey alone. The records come first. The rest depends on which of those steps the cluster refuses.
+ * Pure.
+ */
+final class RestorePlan {
+    private final Survey survey;
+    private final Function<Map<TopicPartition, Long>, Action> awaitLoads;
+    private final Plan records = new Plan();
+    private final Map<TopicIdPartition, Survey.Range> ranges;
+    private final Map<TopicPartition, Long> loads = new HashMap<>();
+    private final List<Survey.Topic> placements = new ArrayList<>();
+    private final boolean failed;
+
+    /**
+     * @param awaitLoads gives the action that waits until these partitions have loaded up to these offsets
+     * @param failed whether the survey has met a failure
+     */
+    RestorePlan(Survey survey, Function<Map<TopicPartition, Long>, Action> awaitLoads, boolean failed) {
+        this.survey = survey;
+        this.awaitLoads = awaitLoads;
+        this.ranges = new HashMap<>(survey.ranges());
+        survey.state().ifPresent(state -> new StatePlan(survey.here(), state, records).settings());
+        PartitionPlan partitions = new PartitionPlan(survey.here(), survey.wish(), records);
+        survey.tiered().forEach(partitions::adopt);
+        survey.copies().forEach(copy -> loads.putAll(partitions.fill(copy)));
+        List<FoundTopic> all = survey.topics().stream().map(Survey.Topic::found).toList();
+        for (Survey.Topic topic : survey.topics()) {
+            if (isPlacement(topic.found(), all)) {
+                placements.add(topic);
+            } else {
+                create(topic, records);
+            }
+        }
+        this.failed = failed || records.has(JobReport.Outcome.FAILED);
+    }
+
+    /** Whether it is Connect's placement topic. Its heartbeats go on through a flush, and no group's work depends on them. */
+    static boolean isPlacement(FoundTopic topic, List<FoundTopic> all) {
+        return topic.newest().topic().isCompacted()
+                && topic.name().endsWith("-placement")
+                && all.stream().anyMatch(one -> topic.name().equals(one.name() + "-placement"));
+    }
+
+    private void create(Survey.Topic topic, Plan plan) {
+        FoundTopic found = topic.found();
+        if (new TopicPlan(survey.here(), survey.wish(), plan).create(topic)) {
+            List<TierPointer> created =
+                    topic.create().apply(found.restore(false)).pointers();
+            for (int number = 0; number < created.size(); number++) {
+                TierPointer pointer = created.get(number);
+                ranges.put(
+                        new TopicIdPartition(found.topicId(), number, found.name()),
+                        new Survey.Range(pointer.start(), pointer.next()));
+                if (found.isBackup()) {
+                    loads.put(new TopicPartition(found.name(), number), pointer.next());
+                }
+            }
+            if (survey.groups().onlyForward()) {
+                PartitionPlan.retire(survey.here(), found, plan);
+            }
+        }
+    }
+
+    /** The steps that bring records back. */
+    Plan records() {
+        return records;
+    }
+
+    /** The steps that follow. {@code refused} has the kinds and names of the earlier ones that were refused. Call it once. */
+    Plan rest(Set<List<String>> refused) {
+        Plan plan = new Plan();
+        ranges.keySet().removeIf(id -> refused.contains(List.of("topic", id.topic())));
+        loads.keySet()
+                .removeIf(id -> refused.contains(List.of("topic", id.topic()))
+                        || refused.contains(List.of("partition", id.toString())));
+        boolean incomplete = failed || !refused.isEmpty();
+        // Connect, links and clients create the topics that they miss, and groups keep the offsets that they get.
+        boolean waits = incomplete
+                && !survey.wish().acceptsLoss()
+                && survey.wish().topic().isEmpty()
+                && survey.state().filter(Survey.State::hadBackup).isPresent();
+        if (!waits) {
+            // Connect begins once its placement topic exists.
+            placements.forEach(topic -> create(topic, plan));
+        }
+        Optional<SchemaPlan> schemas = survey.schemas().map(found -> new SchemaPlan(survey.here(), found, plan));
+        if (survey.groups().onlyForward()) {
+            schemas.ifPresent(one -> one.afterGoingBack(
+                    records.has(JobReport.Outcome.RESTORED), survey.wish().acceptsLoss()));
+        } else {
+            schemas.ifPresent(SchemaPlan::skipIds);
+        }
+        if (waits) {
+            plan.skip(
+                    "state",
+                    "",
+                    "groups, schemas, quotas, ACLs, users, links and Connect wait until nothing above fails, or you add --accept-loss");
+            return plan;
+        }
+        GroupPlan groups = new GroupPlan(survey, ranges, plan);
+        if (!survey.groups().onlyForward()) {
+            groups.restore();
+        }
+        survey.state().ifPresent(state -> {
+            if (survey.wish().topic().isPresent()) {
+                plan.skip("state", "", "schemas, quotas and ACLs come back only with a restore of all topics");
+                return;
+            }
+            StatePlan rest = new StatePlan(survey.here(), state, plan);
+            rest.tellWhatIsLost();
+            schemas.ifPresent(SchemaPlan::restore);
+            rest.accessAndLinks();
+        });
+        if (!loads.isEmpty()) {
+            plan.change("loads", "", "", awaitLoads.apply(loads));
+        }
+        if (survey.groups().onlyForward() && records.has(JobReport.Outcome.RESTORED)) {
+            groups.forward(!incomplete);
+        }
+        return plan;
+    }
+}

@@ -1,0 +1,99 @@
+package io.ottla.tier.restore;
+
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.tier.Copy;
+import io.ottla.actors.metadata.tier.ManifestName;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.tier.format.Manifest;
+import io.ottla.tier.read.Indexes;
+import io.ottla.tier.state.CopyRules;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A former copy, compared with the one that its topic has now (safety rule D6).
+ *
+ * @param gaps that of partition n at index n; none if the topic has no other copy, or has a source that counts instead
+ * @param nowEncrypted whether it is in clear, and the present copy is not
+ */
+public record KeptCopy(List<KeptCopy.Gap> gaps, boolean nowEncrypted) {
+    /** Reads the manifests of the present copy. */
+    public static KeptCopy of(FoundTopic kept, Indexes indexes, MetadataImage image) throws IOException {
+        Optional<Copy> present = image.tiers()
+                .backup(kept.topicId())
+                .copy()
+                .filter(copy -> !copy.id().equals(kept.topicId()) && !copy.id().equals(kept.folderId()));
+        if (present.isEmpty()) {
+            return new KeptCopy(List.of(), false);
+        }
+        boolean counts = !CopyRules.isRewrittenAtStart(kept.name())
+                && image.topics()
+                        .topic(kept.topicId())
+                        .filter(topic -> topic.mirrorState().mirrored())
+                        .isEmpty();
+        List<Gap> gaps = new ArrayList<>();
+        for (FoundPartition one : kept.partitions()) {
+            Optional<ManifestName> name = image.tiers()
+                    .topic(present.get().id())
+                    .pointer(one.partition())
+                    .manifest();
+            boolean exists = image.topics()
+                    .topic(kept.topicId())
+                    .flatMap(topic -> topic.partition(one.partition()))
+                    .isPresent();
+            Gap gap = !exists && one.pointer().hasRecords()
+                    ? Gap.LATER_RECORDS
+                    : gap(
+                            one.pointer(),
+                            name.isPresent()
+                                    ? Optional.of(indexes.catalog(name.get()).manifest())
+                                    : Optional.empty());
+            gaps.add(counts || gap == Gap.UNKNOWN ? gap : Gap.NONE);
+        }
+        return new KeptCopy(
+                gaps, kept.keyIds().isEmpty() && !present.get().keyId().isEmpty());
+    }
+
+    /** Whether it has records that the topic lacks. */
+    public boolean isOnlyCopy() {
+        return gaps.contains(Gap.LATER_RECORDS) || gaps.contains(Gap.OTHER_RECORDS);
+    }
+
+    /** Whether nothing is known to be lost with it. */
+    public boolean isCovered() {
+        return gaps.stream().allMatch(gap -> gap == Gap.NONE);
+    }
+
+    /** What a present copy, and so the log, lacks of a former one. */
+    public enum Gap {
+        NONE,
+        /** The present copy has not caught up with its log yet. */
+        UNKNOWN,
+        LATER_RECORDS,
+        OTHER_RECORDS
+    }
+
+    /** Records below the present start would have expired by now. Compaction may take an epoch out of a log's history. */
+    static Gap gap(TierPointer former, Optional<Manifest> present) {
+        if (!former.hasRecords()
+                || present.filter(one -> one.start() >= former.end()).isPresent()) {
+            return Gap.NONE;
+        }
+        if (present.isEmpty()) {
+            return Gap.UNKNOWN;
+        }
+        Manifest now = present.get();
+        int epoch = former.lastEpoch() < 0 ? -1 : now.epochOf(former.end() - 1);
+        if (now.end() > now.start()
+                && (epoch > former.lastEpoch()
+                        || (now.end() >= former.end()
+                                && epoch >= 0
+                                && epoch < former.lastEpoch()
+                                && !now.topic().isCompacted()))) {
+            return Gap.OTHER_RECORDS;
+        }
+        return now.end() >= former.end() ? Gap.NONE : now.wholeMs().orElse(0L) > 0 ? Gap.LATER_RECORDS : Gap.UNKNOWN;
+    }
+}
