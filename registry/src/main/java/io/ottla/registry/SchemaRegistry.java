@@ -1,6 +1,7 @@
 package io.ottla.registry;
 
 import io.ottla.limits.HeapAccount;
+import io.ottla.parts.SchemaIdGaps;
 import io.ottla.registry.state.ContextSearch;
 import io.ottla.registry.state.Decision;
 import io.ottla.registry.state.Refused;
@@ -25,7 +26,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ public final class SchemaRegistry implements AutoCloseable {
     private final LevelView view;
     private final Function<String, Optional<String>> writeRefusal;
     private final ToLongFunction<String> generation;
-    private final IntSupplier skippedIds;
+    private final Supplier<SchemaIdGaps> skippedIds;
     private final SchemaReader schemas = new SchemaReader();
     private volatile @Nullable SchemaLog log;
     private final RegistryRoom room;
@@ -60,7 +61,7 @@ public final class SchemaRegistry implements AutoCloseable {
      * @param level2 false while such nodes may run
      */
     public SchemaRegistry(RegistrySettings settings, BooleanSupplier level2) {
-        this(settings, level2, topic -> Optional.empty(), topic -> 0, () -> 0);
+        this(settings, level2, topic -> Optional.empty(), topic -> 0, () -> SchemaIdGaps.NONE);
     }
 
     /**
@@ -68,14 +69,14 @@ public final class SchemaRegistry implements AutoCloseable {
      *
      * @param writeRefusal why a topic is read-only now, if it is
      * @param generation changes when a topic is created anew, or a link may have replaced its records
-     * @param skippedIds new schemas get ids above this one
+     * @param skippedIds the ids that new schemas must not get
      */
     public SchemaRegistry(
             RegistrySettings settings,
             BooleanSupplier level2,
             Function<String, Optional<String>> writeRefusal,
             ToLongFunction<String> generation,
-            IntSupplier skippedIds) {
+            Supplier<SchemaIdGaps> skippedIds) {
         this.skippedIds = skippedIds;
         this.generation = generation;
         this.writeRefusal = writeRefusal;
@@ -150,7 +151,7 @@ public final class SchemaRegistry implements AutoCloseable {
         return begun().write(image -> trail.decided(room.require(
                         principal,
                         image,
-                        SkippedIds.decide(image, skippedIds.getAsInt(), skipped -> command.apply(view.of(skipped))))))
+                        SkippedIds.decide(image, skippedIds.get(), skipped -> command.apply(view.of(skipped))))))
                 .whenComplete(trail::ended);
     }
 

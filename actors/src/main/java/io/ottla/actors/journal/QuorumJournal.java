@@ -50,6 +50,7 @@ public final class QuorumJournal implements Extension {
     private final ActorRef<WriterActor.Command> writer;
     private final CompletableFuture<Done> opened = new CompletableFuture<>();
     private volatile @Nullable KnownVoters known;
+    private volatile Optional<String> refusal = Optional.empty();
     private volatile long majorityAnsweredMs;
     private volatile IntSupplier mostVoters = () -> 1;
     private volatile List<Integer> stuckVoters = List.of();
@@ -301,6 +302,11 @@ public final class QuorumJournal implements Extension {
         return address.hasGlobalScope() ? NodeActors.nodeAddress(address) : new NodeAddress("localhost", 0);
     }
 
+    /** Why this node must not join the cluster that a recovery has made. */
+    public Optional<String> refusal() {
+        return refusal;
+    }
+
     private final class FromVoter implements VoterActor.VoterEvents {
         @Override
         public void opened() {
@@ -310,6 +316,11 @@ public final class QuorumJournal implements Extension {
         @Override
         public void failed(Throwable cause) {
             opened.completeExceptionally(cause);
+        }
+
+        @Override
+        public void refused(String why) {
+            refusal = Optional.of(why);
         }
 
         @Override

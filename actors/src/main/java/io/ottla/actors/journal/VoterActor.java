@@ -11,6 +11,7 @@ import io.ottla.actors.courier.Courier;
 import io.ottla.actors.journal.state.ContradictedJournalException;
 import io.ottla.actors.journal.state.DiskWrite;
 import io.ottla.actors.journal.state.KnownVoters;
+import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.journal.state.VoterReply;
 import io.ottla.actors.journal.state.VoterRequest;
 import io.ottla.actors.journal.state.VoterState;
@@ -102,6 +103,9 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
 
         /** These are the newest voters it knows of. */
         void known(KnownVoters voters);
+
+        /** It keeps its journal from a recovery, and votes no more. */
+        void refused(String why);
     }
 
     @Override
@@ -170,6 +174,7 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
         if (voter == null || store == null) {
             return new VoterReply.Broken(UNKNOWN_FOLDER, broken);
         }
+        long committed = voter.commitIndex();
         VoterStep step;
         try {
             step = voter.handle(request, nowMs());
@@ -178,6 +183,9 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
                     known, "the other voters have an older history than this one: " + contradicted.getMessage());
         }
         KnownVoters newest = known.orNewer(voter.known());
+        if (voter.isOutdatedBy(newest) && committed >= newest.index()) {
+            return refuseRecovery(newest);
+        }
         if (voter.isOutdatedBy(newest)) {
             return startOver(newest, "the metadata journal was recovered without this node");
         }
@@ -190,6 +198,19 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
         }
         learn(voter.known());
         return step.reply();
+    }
+
+    /** The recovery may be a rehearsal, or of an older copy. Its cluster would drop topics and records that this one has (safety rule D1). */
+    private VoterReply refuseRecovery(KnownVoters others) {
+        broken = "'ottla cluster recover' has taken the cluster back on the nodes "
+                + others.voters().stream().map(VoterAt::nodeId).toList() + ", and this node has newer metadata."
+                + " To keep that, stop those nodes, and start the former voters. To give it up, with the topics and records that came later, move "
+                + folder.folder() + " away, and start with --join";
+        getContext().getLog().error(broken);
+        close();
+        restarts = true;
+        events.refused(broken);
+        return new VoterReply.Broken(UNKNOWN_FOLDER, broken);
     }
 
     /** Others know a node by the id of its folder, so the node restarts with the new one. */

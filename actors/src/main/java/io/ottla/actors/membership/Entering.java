@@ -163,6 +163,7 @@ final class Entering extends MembershipBehavior {
         if (suspendDetector.isOver(now, System.currentTimeMillis())) {
             joining.forget();
         }
+        core.journal().flatMap(JournalView::refusal).ifPresent(core.outcome()::refuse);
         if (leavesStrangers()
                 || core.journal().isEmpty()
                 || core.outcome().entered().isCompletedExceptionally()) {

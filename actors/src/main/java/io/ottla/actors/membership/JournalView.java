@@ -19,4 +19,9 @@ public interface JournalView {
 
     /** Told of voters that a later recovery has named. {@link #knownVoters} follows, unless the node restarts to drop its old journal. */
     void recovered(KnownVoters voters);
+
+    /** Present if this node keeps its journal from such a recovery, because it has newer entries. */
+    default Optional<String> refusal() {
+        return Optional.empty();
+    }
 }

@@ -20,6 +20,7 @@ public record Recoveries(int count, int seconds, long firstProducerId) {
     private static final ConfigResource PLACE = ConfigResource.topic("/recoveries");
     private static final String COUNT = "count";
     private static final String SECONDS = "seconds";
+    private static final String SCHEMA_IDS = "schema.ids";
     private static final String FIRST_PRODUCER_ID = "first.producer.id";
     private static final Instant COUNTED_FROM = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -27,7 +28,9 @@ public record Recoveries(int count, int seconds, long firstProducerId) {
     private static final int MAX_SECONDS = 1_000_000_000;
 
     private static final long SCHEMA_IDS_EACH = 1_000_000;
-    private static final long PRODUCER_IDS_A_SECOND = 10_000;
+
+    /** A cluster is taken to give out fewer. */
+    public static final long PRODUCER_IDS_A_SECOND = 10_000;
 
     /** Those that this image stores. */
     public static Recoveries of(MetadataImage image) {
@@ -40,9 +43,14 @@ public record Recoveries(int count, int seconds, long firstProducerId) {
 
     /** These and one more, after which producer ids begin at this one or above. */
     public Recoveries and(Instant now, long leastProducerId) {
-        long byClock = Math.min(MAX_SECONDS, Duration.between(COUNTED_FROM, now).toSeconds());
-        int last = (int) Math.max(seconds, byClock);
+        int last = Math.max(seconds, secondsAt(now));
         return new Recoveries(count + 1, last, leastProducerId + (last - seconds) * PRODUCER_IDS_A_SECOND);
+    }
+
+    /** A time in seconds from the start of 2026. */
+    public static int secondsAt(Instant time) {
+        return (int) Math.max(
+                0, Math.min(MAX_SECONDS, Duration.between(COUNTED_FROM, time).toSeconds()));
     }
 
     /** The events that store these. */
@@ -59,8 +67,23 @@ public record Recoveries(int count, int seconds, long firstProducerId) {
         return count > 0 && COUNTED_FROM.plusSeconds(seconds).isAfter(time);
     }
 
-    /** New schemas get ids above this one; 0 for a cluster that has never gone back. */
-    public int skippedSchemaIds() {
+    /** New schemas get ids above this one; 0 for a cluster that has neither gone back nor lost its registry's topic. */
+    public static int skippedSchemaIds(MetadataImage image) {
+        return Math.max(
+                of(image).skippedSchemaIds(),
+                Integer.parseInt(image.config(PLACE).getOrDefault(SCHEMA_IDS, "0")));
+    }
+
+    /** The event that skips the ids of a registry whose topic is deleted. Records may still name them. */
+    public static MetadataEvent withoutSchemas(MetadataImage image) {
+        long used = Math.max(
+                skippedSchemaIds(image),
+                secondsAt(Instant.ofEpochMilli(Stops.of(image).ranAtMs())));
+        return new MetadataEvent.ConfigChanged(
+                PLACE, SCHEMA_IDS, Optional.of(String.valueOf(Math.min(MAX_SECONDS, used + SCHEMA_IDS_EACH))));
+    }
+
+    private int skippedSchemaIds() {
         return (int) Math.min(Integer.MAX_VALUE, seconds + count * SCHEMA_IDS_EACH);
     }
 }

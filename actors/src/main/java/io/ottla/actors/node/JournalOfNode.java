@@ -39,4 +39,9 @@ final class JournalOfNode implements JournalView {
     public void recovered(KnownVoters voters) {
         journal.hear(voters);
     }
+
+    @Override
+    public Optional<String> refusal() {
+        return journal.refusal();
+    }
 }

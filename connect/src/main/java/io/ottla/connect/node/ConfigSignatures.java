@@ -64,6 +64,11 @@ public final class ConfigSignatures {
                 connector, version, tasks, sign(content(connector.name(), connector.config(), tasks)));
     }
 
+    boolean lacksProofForBackup(StoredConnector connector) {
+        return owners.lacksProofForBackup(connector.name(), connector.config())
+                && isSigned(connector.name(), connector.config());
+    }
+
     boolean isSigned(String name, Map<String, String> config) {
         return verifies(config.getOrDefault(SIGNATURE, ""), content(name, config));
     }

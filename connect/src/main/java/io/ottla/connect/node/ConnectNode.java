@@ -83,6 +83,7 @@ public final class ConnectNode implements AutoCloseable {
             Function<List<String>, Standby> standby,
             ClusterClients clients,
             Supplier<NodeKey> key,
+            Optional<NodeKey> backupKey,
             BooleanSupplier cutOff,
             Predicate<String> hasUser,
             SignedTopics signedTopics) {}
@@ -105,7 +106,7 @@ public final class ConnectNode implements AutoCloseable {
         this.host = host;
         cluster = new NamedCluster(settings.namesCluster(), host.clusterId());
         storeClients = new StoreClients(settings, this::resolveInWorker);
-        owners = new ConnectorOwners(settings, host.clients(), host.key());
+        owners = new ConnectorOwners(settings, host.clients(), host.key(), host.backupKey());
         ConfigSignatures signatures = new ConfigSignatures(owners, host.key(), host.hasUser());
         signing = new Signing(
                 signatures, new Admission(signatures), host.signedTopics(), settings.configTopic(), cluster::isForeign);

@@ -19,12 +19,18 @@ import java.util.function.Supplier;
  * cluster's key. The node that runs the connector replaces the name with a login. Thread-safe.
  */
 public final class ConnectorOwners {
+    /** The owner once more, signed with the key of the backup. */
+    private static final String IN_BACKUP = OwnerLogin.OWNER + ".backup";
+
     private final ClusterClients clients;
+    private final Optional<NodeKey> backupKey;
     private final Supplier<NodeKey> key;
     private final boolean enabled;
     private final boolean usesNodeRegistry;
 
-    ConnectorOwners(ConnectSettings settings, ClusterClients clients, Supplier<NodeKey> key) {
+    ConnectorOwners(
+            ConnectSettings settings, ClusterClients clients, Supplier<NodeKey> key, Optional<NodeKey> backupKey) {
+        this.backupKey = backupKey;
         this.clients = clients;
         this.key = key;
         enabled = clients.actsForUsers() && settings.usesSecuredNode();
@@ -35,33 +41,43 @@ public final class ConnectorOwners {
     public Map<String, String> ownedBy(Rights caller, Optional<String> other, String name, Map<String, String> given) {
         Map<String, String> config = OwnerLogin.strip(given);
         if (enabled && caller.authority().enforcesAcls()) {
-            config.put(
-                    OwnerLogin.OWNER,
-                    key.get().signedName(other.orElse(caller.principal()), signedContent(name, config)));
+            return signed(other.orElse(caller.principal()), name, config);
         } else if (other.isPresent()) {
             throw HttpError.of(400, "Connectors have owners only with ACLs, and in the node's own cluster");
         }
         return config;
     }
 
-    /** The owner that this cluster has signed into the stored configuration. */
-    Optional<String> ownerOf(String name, Map<String, String> stored) {
-        return Optional.ofNullable(stored.get(OwnerLogin.OWNER))
-                .flatMap(signed -> key.get().verifiedName(signed, signedContent(name, OwnerLogin.strip(stored))));
+    private Map<String, String> signed(String owner, String name, Map<String, String> given) {
+        Map<String, String> config = OwnerLogin.strip(given);
+        String content = signedContent(name, config);
+        config.put(OwnerLogin.OWNER, key.get().signedName(owner, content));
+        backupKey.ifPresent(present -> config.put(IN_BACKUP, present.signedName(owner, content)));
+        return config;
     }
 
-    /** The stored configuration with its owner signed by the current key; empty if it is so already, or has no valid owner. */
+    /** The owner that this cluster has signed into the stored configuration, or the cluster that it was restored from. */
+    Optional<String> ownerOf(String name, Map<String, String> stored) {
+        String content = signedContent(name, OwnerLogin.strip(stored));
+        return Optional.ofNullable(stored.get(OwnerLogin.OWNER))
+                .flatMap(signed -> key.get()
+                        .verifiedName(signed, content)
+                        .or(() -> backupKey.flatMap(
+                                present -> present.verifiedName(stored.getOrDefault(IN_BACKUP, ""), content))));
+    }
+
+    /** Whether it has an owner that a restored cluster could not verify, because the backup got its key later. */
+    boolean lacksProofForBackup(String name, Map<String, String> stored) {
+        return backupKey.isPresent()
+                && !stored.containsKey(IN_BACKUP)
+                && ownerOf(name, stored).isPresent();
+    }
+
+    /** The stored configuration with its owner signed by the current keys; empty if it is so already, or has no valid owner. */
     Optional<Map<String, String>> signedAgain(String name, Map<String, String> stored) {
-        Map<String, String> config = OwnerLogin.strip(stored);
-        String content = signedContent(name, config);
-        NodeKey current = key.get();
-        Optional<String> signature = ownerOf(name, stored)
-                .map(owner -> current.signedName(owner, content))
-                .filter(signed -> !signed.equals(stored.get(OwnerLogin.OWNER)));
-        return signature.map(signed -> {
-            config.put(OwnerLogin.OWNER, signed);
-            return config;
-        });
+        return ownerOf(name, stored)
+                .map(owner -> signed(owner, name, stored))
+                .filter(config -> !stored.entrySet().containsAll(config.entrySet()));
     }
 
     /** Whether the stored configuration names an owner that this cluster has not signed, as one that a link has copied does. */

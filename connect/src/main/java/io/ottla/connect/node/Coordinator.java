@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
 /** This node's membership in the Connect cluster. It sends heartbeats, runs its share of units and reports on them. */
 public final class Coordinator {
     static final int ROUND_MS = 250;
+    private static final long BACKUP_ROUND_MS = 10_000;
 
     private static final Logger log = LoggerFactory.getLogger(Coordinator.class);
 
@@ -104,6 +105,7 @@ public final class Coordinator {
         findLacking();
         jobs.every(ROUND_MS, "abilities", this::findLacking);
         jobs.every(ROUND_MS, "signing", () -> signing.tend(internalTopics));
+        jobs.every(BACKUP_ROUND_MS, "owners", () -> signing.signForBackup(internalTopics));
         jobs.every(ROUND_MS, "placement", this::round);
         jobs.every(ROUND_MS / 2, "assignment", this::assign);
         jobs.every(ROUND_MS / 2, "stalls", this::judge);

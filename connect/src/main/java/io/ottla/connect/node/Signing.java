@@ -27,6 +27,15 @@ record Signing(
         }
     }
 
+    /** Signs the owners for the backup, once that has a key. Blocks. */
+    void signForBackup(InternalTopics topics) {
+        if (!isForeign.getAsBoolean()
+                && cluster.isSigned(topic)
+                && topics.currentConfigs().connectors().stream().anyMatch(signatures::lacksProofForBackup)) {
+            signAll(topics, false);
+        }
+    }
+
     /** Begins the checks once any node has signed all connectors, and this one has read that. Blocks. */
     void checkIfSigned(InternalTopics topics) {
         if (!admission.checksSignatures() && !isForeign.getAsBoolean() && cluster.isSigned(topic)) {

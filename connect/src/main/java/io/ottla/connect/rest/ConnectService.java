@@ -233,6 +233,7 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
                             this::standby,
                             node.clients(),
                             () -> node.peers().key(),
+                            node.backupKey(),
                             () -> !node.facts().lostLeaders().isEmpty(),
                             node::hasUser,
                             signedTopics));

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,8 @@ class AdmissionTest {
             new ConnectorOwners(
                     new ConnectSettings(ConnectSettingGroup.GROUP.read(Map.of()), Map.of(), Path.of("")),
                     ClusterClients.anonymous(""),
-                    () -> key),
+                    () -> key,
+                    Optional.empty()),
             () -> key,
             users::contains);
     private Admission admission;

@@ -41,6 +41,7 @@ class ConnectNodeTest {
                 topics -> Standby.NONE,
                 ClusterClients.anonymous(""),
                 NodeKey::random,
+                Optional.empty(),
                 () -> false,
                 user -> false,
                 null);

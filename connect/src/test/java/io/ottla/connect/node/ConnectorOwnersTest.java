@@ -175,12 +175,34 @@ class ConnectorOwnersTest {
         return OwnerLogin.of(owners.withLogin(name, config));
     }
 
+    @Test
+    void aRestoredClusterKnowsTheOwnerOnlyWithTheKeyOfTheBackup() {
+        NodeKey ofBackup = NodeKey.random();
+        ConnectorOwners backedUp = node("node:9092", Map.of(), Optional.of(ofBackup));
+        assertThat(backedUp.lacksProofForBackup("sink", stored)).isTrue();
+        Map<String, String> saved = backedUp.signedAgain("sink", stored).orElseThrow();
+        assertThat(backedUp.lacksProofForBackup("sink", saved)).isFalse();
+        key = NodeKey.random();
+
+        assertThat(node("node:9092", Map.of(), Optional.of(ofBackup)).ownerOf("sink", saved))
+                .contains("User:alice");
+        assertThat(node("node:9092", Map.of(), Optional.of(ofBackup)).ownerOf("other", saved))
+                .isEmpty();
+        assertThat(node("node:9092", Map.of(), Optional.of(NodeKey.random())).ownerOf("sink", saved))
+                .isEmpty();
+        assertThat(node("node:9092", Map.of()).ownerOf("sink", saved)).isEmpty();
+    }
+
     private ConnectorOwners node(String address, Map<String, String> given) {
+        return node(address, given, Optional.empty());
+    }
+
+    private ConnectorOwners node(String address, Map<String, String> given, Optional<NodeKey> backupKey) {
         ClusterClients clients =
                 new ClusterClients(address, Map.of(JAAS, "node"), Optional.of(principal -> Map.of(JAAS, principal)));
         ConnectSettings settings = new ConnectSettings(
                 ConnectSettingGroup.GROUP.read(given), Map.of(), clients.connection(), Map.of(), Path.of(""));
-        return new ConnectorOwners(settings, clients, () -> key);
+        return new ConnectorOwners(settings, clients, () -> key, backupKey);
     }
 
     private static Rights caller(String name) {

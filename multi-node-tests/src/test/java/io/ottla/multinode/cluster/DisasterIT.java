@@ -120,6 +120,34 @@ class DisasterIT {
         }
     }
 
+    /** The recovered folder is an older copy, as in a rehearsal that can reach the original. */
+    @Test
+    void votersWithNewerMetadataKeepItFromARecovery() {
+        try (ClusterOfProcesses cluster = start(Map.of())) {
+            OttlaProcess copy = cluster.node(3);
+            List<OttlaProcess> originals = List.of(cluster.node(1), cluster.node(2));
+            copy.terminate();
+            JavaClients.createTopic(cluster.node(1).bootstrap(), new NewTopic("later", 1, (short) 2));
+            JavaClients.produce(cluster.node(1).bootstrap(), "later", 0, 20);
+            originals.forEach(OttlaProcess::kill9);
+            recover(copy).output();
+            copy.restart();
+
+            for (OttlaProcess original : originals) {
+                original.relaunch();
+                assertThat(original.awaitExit()).isEqualTo(1);
+                assertThat(original.log()).contains("this node has newer metadata");
+                assertThat(outdatedJournals(original)).isEmpty();
+            }
+            copy.kill9();
+            originals.forEach(OttlaProcess::relaunch);
+            originals.forEach(node -> node.awaitHealth("ready", 200));
+            assertThat(JavaClients.readAll(cluster.node(1).bootstrap(), "later"))
+                    .hasSize(20);
+            cluster.closeAndForget();
+        }
+    }
+
     /** The job has read further than the restored output goes, so it must not commit that position. */
     @Test
     void aJobThatRunsThroughARestoreIsFenced() {

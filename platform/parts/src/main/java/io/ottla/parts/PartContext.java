@@ -8,6 +8,7 @@ import io.ottla.limits.Capability;
 import io.ottla.parts.worker.Worker;
 import io.ottla.parts.worker.WorkerProcess;
 import io.ottla.web.endpoint.CallObserver;
+import io.ottla.web.peer.NodeKey;
 import io.ottla.web.peer.PeerNodes;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.nio.file.Path;
@@ -48,8 +49,8 @@ public interface PartContext {
     /** Whether the cluster's level allows this now. A part writes nothing that a node of that level cannot read. */
     boolean allows(Capability capability);
 
-    /** New schemas get ids above this one, because the cluster has gone back in time; 0 if it never has. */
-    int skippedSchemaIds();
+    /** The ids that new schemas must not get. */
+    SchemaIdGaps skippedSchemaIds();
 
     /** Whether the node's Kafka port does not answer yet. Requests of the part's clients may wait until it does. */
     boolean isStarting();
@@ -103,6 +104,9 @@ public interface PartContext {
 
     /** Makes that so for good. Does not block, and the request may be lost. */
     void markSigned(String topic);
+
+    /** The key of the backup, which a restored cluster has too. It also accepts the seals of former keys. */
+    Optional<NodeKey> backupKey();
 
     /** The links and mirrors that this node knows. */
     NodeMirrors mirrors();

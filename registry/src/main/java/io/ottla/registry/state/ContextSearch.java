@@ -65,7 +65,7 @@ public final class ContextSearch {
     private static Stream<SubjectName> namesakes(RegistryImage image, SubjectName asked) {
         return asked.isWithin(SubjectName.GLOBAL)
                 ? image.ids.keySet().stream()
-                        .filter(context -> !context.equals(LogEntry.IdsUsed.EVERY_CONTEXT))
+                        .filter(context -> !context.startsWith(LogEntry.IdsUsed.EVERY_CONTEXT))
                         .sorted()
                         .map(context -> new SubjectName(context, asked.name()))
                         .filter(subject -> !subject.equals(asked))

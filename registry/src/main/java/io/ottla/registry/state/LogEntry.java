@@ -43,6 +43,9 @@ public sealed interface LogEntry {
         /** Stands for every context, also one that does not exist yet. A restore writes it. No context has this name. */
         public static final String EVERY_CONTEXT = "*";
 
+        /** Stands for no context. Its number is the end of the last stop for which ids were skipped. */
+        public static final String LAST_STOP = "*stop";
+
         /** Takes an immutable copy. */
         public IdsUsed {
             highest = Map.copyOf(highest);

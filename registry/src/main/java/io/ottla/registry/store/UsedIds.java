@@ -36,6 +36,7 @@ public final class UsedIds {
             highest.merge(put.schema().subject().context(), put.schema().id(), Math::max);
         } else if (entry.orElse(null) instanceof LogEntry.IdsUsed used) {
             used.highest().forEach((context, id) -> highest.merge(context, id, Math::max));
+            highest.remove(LogEntry.IdsUsed.LAST_STOP);
         }
     }
 

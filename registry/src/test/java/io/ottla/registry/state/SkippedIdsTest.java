@@ -2,6 +2,7 @@ package io.ottla.registry.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.parts.SchemaIdGaps;
 import io.ottla.schemas.SchemaType;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,31 @@ class SkippedIdsTest {
         assertThat(register("items", "c", SKIPPED)).isEqualTo(100_000_000 + SKIPPED + 2);
     }
 
+    @Test
+    void eachLongStopLeavesOneGapOfItsLength() {
+        model.register("orders", Model.record("a"));
+
+        assertThat(register("users", "b", new SchemaIdGaps(0, 600, 40_000_000))).isEqualTo(602);
+        assertThat(register("items", "c", new SchemaIdGaps(0, 600, 40_000_000))).isEqualTo(603);
+        assertThat(register(":.new:items", "d", new SchemaIdGaps(0, 600, 40_000_000)))
+                .isEqualTo(601);
+        assertThat(register("later", "e", new SchemaIdGaps(0, 1_000, 40_000_450)))
+                .isEqualTo(603 + 450 + 1);
+    }
+
+    @Test
+    void aStopLeavesItsGapAboveTheIdsOfARecovery() {
+        assertThat(register("users", "b", SKIPPED)).isEqualTo(SKIPPED + 1);
+
+        assertThat(register("items", "c", new SchemaIdGaps(SKIPPED, 600, 40_000_000)))
+                .isEqualTo(SKIPPED + 602);
+    }
+
     private int register(String subject, String field, int skipped) {
+        return register(subject, field, new SchemaIdGaps(skipped, 0, 0));
+    }
+
+    private int register(String subject, String field, SchemaIdGaps skipped) {
         Registration.Request request = Model.request(subject, SchemaContent.of(SchemaType.AVRO, Model.record(field)));
         return model.apply(
                         SkippedIds.decide(model.image, skipped, image -> model.registration.register(image, request)))

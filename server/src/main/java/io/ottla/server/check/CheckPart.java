@@ -1,5 +1,7 @@
 package io.ottla.server.check;
 
+import akka.actor.Cancellable;
+import akka.actor.typed.DispatcherSelector;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
@@ -9,7 +11,7 @@ import io.ottla.web.endpoint.Endpoints;
 import io.ottla.web.health.AlwaysReady;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** Serves an operator's checks of the logs, on every node. The node starts it, because it needs the node's broker. */
+/** Serves an operator's checks of the logs, and ends transactions that nobody knows, on every node. The node starts it, because it needs the node's broker. */
 public record CheckPart(Broker broker) implements Part {
     @Override
     public String name() {
@@ -31,6 +33,13 @@ public record CheckPart(Broker broker) implements Part {
         LazyRoutes routes = new LazyRoutes(
                 CheckReport.PATH,
                 () -> new Endpoints(node.system(), node.observer(), new CheckEndpoints(node, broker).all()).route());
-        return new Running(routes, new AlwaysReady(name()), () -> {});
+        Cancellable looks = node.system()
+                .scheduler()
+                .scheduleWithFixedDelay(
+                        UnclaimedTransactions.LOOK_EVERY,
+                        UnclaimedTransactions.LOOK_EVERY,
+                        new UnclaimedTransactions(node, broker),
+                        node.system().dispatchers().lookup(DispatcherSelector.blocking()));
+        return new Running(routes, new AlwaysReady(name()), looks::cancel);
     }
 }

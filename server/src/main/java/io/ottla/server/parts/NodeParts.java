@@ -6,8 +6,10 @@ import io.ottla.actors.access.Caller;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.metadata.ClusterMark;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.Recoveries;
+import io.ottla.actors.metadata.Stops;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.clients.ClientSettings;
 import io.ottla.clients.ClusterClients;
@@ -18,6 +20,7 @@ import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.NodeMirrors;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
+import io.ottla.parts.SchemaIdGaps;
 import io.ottla.parts.SettingGroup;
 import io.ottla.parts.worker.Worker;
 import io.ottla.parts.worker.WorkerProcess;
@@ -31,9 +34,12 @@ import io.ottla.server.listeners.InternalClients;
 import io.ottla.server.listeners.UserConnection;
 import io.ottla.server.options.PartSettings;
 import io.ottla.server.security.HttpUsers;
+import io.ottla.tier.format.Keyring;
+import io.ottla.tier.work.BackupSettings;
 import io.ottla.web.access.Tls;
 import io.ottla.web.endpoint.CallObserver;
 import io.ottla.web.endpoint.EndpointTimings;
+import io.ottla.web.peer.NodeKey;
 import io.ottla.web.peer.PeerNodes;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -256,8 +262,20 @@ public final class NodeParts {
         }
 
         @Override
-        public int skippedSchemaIds() {
-            return Recoveries.of(broker.metadata().image()).skippedSchemaIds();
+        public Optional<NodeKey> backupKey() {
+            Keyring keys = BackupSettings.of(broker.settings().get()).keys();
+            return keys.current()
+                    .map(key -> NodeKey.of(key.ofSeals())
+                            .alsoAccepting(keys.former().stream()
+                                    .map(former -> NodeKey.of(former.ofSeals()))
+                                    .toList()));
+        }
+
+        @Override
+        public SchemaIdGaps skippedSchemaIds() {
+            MetadataImage image = broker.metadata().image();
+            Stops stops = Stops.of(image);
+            return new SchemaIdGaps(Recoveries.skippedSchemaIds(image), stops.longSeconds(), stops.lastLongEnd());
         }
 
         @Override

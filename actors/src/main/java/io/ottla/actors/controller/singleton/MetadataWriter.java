@@ -2,9 +2,11 @@ package io.ottla.actors.controller.singleton;
 
 import akka.Done;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.typed.Cluster;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.RecoveryFailed;
@@ -15,6 +17,7 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.state.AfterStop;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.EventsAndReply;
 import io.ottla.actors.controller.state.ProducerIdRange;
@@ -32,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -179,10 +183,20 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
         List<MetadataEvent> secret = NodeSecret.atElection(image, transport.equals("tls-tcp"), new SecureRandom());
         elected.addAll(secret);
         elected.addAll(LinkSecrets.reencrypt(image, secret));
+        elected.addAll(AfterStop.skips(MetadataReplay.replay(image, elected), Instant.now(), formedAt()));
         return Effect().persist(elected).thenRun(after -> {
             publish(after, elected);
             tellFree();
         });
+    }
+
+    /** The first member of a membership has begun it. */
+    private Optional<Instant> formedAt() {
+        ActorSystem<?> system = context.getSystem();
+        boolean first =
+                system.settings().config().getString("akka.actor.provider").equals("cluster")
+                        && Cluster.get(system).selfMember().upNumber() == 1;
+        return first ? Optional.of(Instant.ofEpochMilli(system.startTime())) : Optional.empty();
     }
 
     private Set<Integer> voters() {
@@ -195,7 +209,10 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
     private Effect<MetadataEvent, MetadataImage> onDecide(MetadataImage image, Decide decide) {
         DecidedBatch batch = DecidedBatch.of(image, decide.commands(), decisions::decide, this::logMistake);
         tellOfStalls();
-        List<MetadataEvent> events = batch.events();
+        List<MetadataEvent> events = new ArrayList<>(batch.events());
+        if (decide.commands().stream().anyMatch(Controller.Tend.class::isInstance)) {
+            events.addAll(AfterStop.running(image, Instant.now()));
+        }
         Answers answers = new Answers(decide.commands(), batch.verdicts());
         if (events.isEmpty()) {
             return unchanged(image, answers);

@@ -13,6 +13,7 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.Recoveries;
 import io.ottla.actors.metadata.ReplicaDefaults;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.limits.Capability;
@@ -64,8 +65,10 @@ public final class TopicDecisions {
                     id.toString(),
                     new CommandRejectedException(Errors.UNKNOWN_TOPIC_ID, "This server does not host this topic ID."));
         }
+        boolean hadSchemas = topic.get().name().equals("_schemas") && image.allows(Capability.SAFE_STARTS);
+        MetadataEvent deleted = new MetadataEvent.TopicDeleted(id);
         return new Decision<>(
-                List.of(new MetadataEvent.TopicDeleted(id)),
+                hadSchemas ? List.of(deleted, Recoveries.withoutSchemas(image)) : List.of(deleted),
                 new TopicResult(id.toString(), Errors.NONE, "", Optional.empty()));
     }
 

@@ -115,6 +115,6 @@ class AfterRecoveryTest {
     }
 
     private static int schemaIds(MetadataImage image) {
-        return Recoveries.of(image).skippedSchemaIds();
+        return Recoveries.skippedSchemaIds(image);
     }
 }

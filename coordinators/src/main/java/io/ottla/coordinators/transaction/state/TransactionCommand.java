@@ -28,7 +28,7 @@ public sealed interface TransactionCommand extends CoordinatorCommand {
      * A producer starts, and fences whoever used the id before.
      *
      * @param known the id and epoch it had, for one that goes on after an error (KIP-360)
-     * @param firstSafeId lower producer ids are replaced, because the cluster has gone back in time since (safety rule D1)
+     * @param firstSafeId lower producer ids are replaced, because the cluster may have gone back in time since (safety rule D1)
      * @param freshId a producer id that nobody has, for when one is needed
      */
     record Init(

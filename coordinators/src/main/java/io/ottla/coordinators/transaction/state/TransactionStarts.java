@@ -31,7 +31,7 @@ final class TransactionStarts {
             return failed(init, Errors.INVALID_TRANSACTION_TIMEOUT);
         }
         if (current == null) {
-            return rotate(init, StoredTransaction.NONE, now);
+            return rotate(init, StoredTransaction.NONE, 0, now);
         }
         if (init.known().filter(known -> isFenced(known, current)).isPresent()) {
             return failed(init, Errors.PRODUCER_FENCED);
@@ -45,8 +45,13 @@ final class TransactionStarts {
         if (isRetry(init.known(), current)) {
             return Outcome.answer(init.reply(), InitResult.of(current.producerId(), current.epoch()));
         }
-        boolean needsNewId = current.isExhausted() || current.producerId() < init.firstSafeId();
-        return needsNewId ? rotate(init, current.producerId(), now) : bump(current, init, now);
+        if (current.isExhausted()) {
+            return rotate(init, current.producerId(), 0, now);
+        }
+        // Flink aborts what a job has left open until it meets epoch 0, which it takes for an id that was never used.
+        return current.producerId() < init.firstSafeId()
+                ? rotate(init, current.producerId(), 1, now)
+                : bump(current, init, now);
     }
 
     /** Whether a producer that goes on with what it had is not the newest any more. */
@@ -99,12 +104,12 @@ final class TransactionStarts {
     }
 
     /** Begins with a producer id of its own, or one with epochs left. */
-    private Outcome rotate(TransactionCommand.Init init, long previousId, Moment now) {
+    private Outcome rotate(TransactionCommand.Init init, long previousId, int epoch, Moment now) {
         if (init.freshId().isEmpty()) {
             return Outcome.answer(init.reply(), InitResult.freshIdNeeded());
         }
         long freshId = init.freshId().getAsLong();
-        return started(init, StoredTransaction.started(freshId, previousId, 0, init.timeoutMs(), now.wallMs()));
+        return started(init, StoredTransaction.started(freshId, previousId, epoch, init.timeoutMs(), now.wallMs()));
     }
 
     private Outcome started(TransactionCommand.Init init, StoredTransaction next) {

@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersResult;
@@ -178,7 +180,19 @@ public final class OpenTransactions {
                         "no open transaction starts at offset " + startOffset + " of " + partition));
     }
 
-    /** Aborts an {@link #unclaimed} transaction in this one partition. */
+    /** Those of the transactions at these start offsets that no coordinator shows. The caller must see all transactional ids. */
+    public Set<TopicPartition> unclaimed(Map<TopicPartition, Long> startOffsets) {
+        Set<Writer> writers =
+                writers(List.copyOf(startOffsets.keySet()), new HashSet<>()).keySet();
+        Map<String, String> claims = claims();
+        return writers.stream()
+                .filter(one -> Long.valueOf(one.startOffset()).equals(startOffsets.get(one.partition()))
+                        && !claims.containsKey(one.producerId() + " " + one.partition()))
+                .map(Writer::partition)
+                .collect(Collectors.toSet());
+    }
+
+    /** Aborts an {@link #unclaimed(TopicPartition, long)} transaction in this one partition. */
     public void abort(TopicPartition partition, long startOffset) {
         ProducerState producer = unclaimed(partition, startOffset);
         result(admin.abortTransaction(new AbortTransactionSpec(

@@ -4,7 +4,9 @@ import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Recoveries;
+import io.ottla.actors.metadata.Stops;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.transaction.state.TransactionCommand;
 import io.ottla.protocol.Broker;
@@ -67,7 +69,9 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequestDat
         Optional<TransactionalProducer> known = request.producerId() == RecordBatch.NO_PRODUCER_ID
                 ? Optional.empty()
                 : Optional.of(new TransactionalProducer(request.producerId(), request.producerEpoch()));
-        long firstSafeId = Recoveries.of(broker.metadata().image()).firstProducerId();
+        MetadataImage image = broker.metadata().image();
+        long firstSafeId =
+                Math.max(Recoveries.of(image).firstProducerId(), Stops.of(image).firstProducerId());
         freshId.tell(
                 context.caller().principal(),
                 (fresh, answer) -> new TransactionCommand.Init(

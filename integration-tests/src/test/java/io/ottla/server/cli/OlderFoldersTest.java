@@ -1,0 +1,236 @@
+package io.ottla.server.cli;
+
+import static io.ottla.integration.tier.TieredTopic.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.integration.metrics.ShownWarnings;
+import io.ottla.testkit.OttlaCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Folders that are put back start as they are (safety rules D1 and D6). */
+@Tag("system")
+@Tag("part:tier")
+class OlderFoldersTest {
+    @TempDir
+    Path folder;
+
+    private Path store() {
+        return folder.resolve("store");
+    }
+
+    private OttlaCluster.Builder nodes() throws IOException {
+        return BackupSite.nodes(store()).set("ottla.backup.interval.ms", "200");
+    }
+
+    private static Path logs(BackupSite site) throws Exception {
+        return Path.of(site.admin()
+                .describeLogDirs(List.of(1))
+                .allDescriptions()
+                .get()
+                .get(1)
+                .keySet()
+                .iterator()
+                .next());
+    }
+
+    /** Copies the stopped node's folders. Running the result puts them back. */
+    private Executable snapshot(BackupSite site) throws Exception {
+        return snapshot(site, data -> {});
+    }
+
+    /** The same, and the folders are changed before the node starts on them. */
+    private Executable snapshot(BackupSite site, ThrowingConsumer<Path> change) throws Exception {
+        Path data = logs(site).getParent();
+        site.cluster().stopBroker(1);
+        Path copy = Files.createTempDirectory(folder, "snapshot");
+        TierBackupTest.copy(data, copy);
+        site.cluster().startBroker(1);
+        return () -> {
+            site.cluster().stopBroker(1);
+            Files.move(data, Files.createTempDirectory(folder, "lost").resolve("data"));
+            TierBackupTest.copy(copy, data);
+            change.accept(data);
+            site.cluster().startBroker(1);
+        };
+    }
+
+    @Test
+    void noProducerIdIsGivenOutTwice() throws Throwable {
+        try (BackupSite site = BackupSite.of(OttlaCluster.builder())) {
+            site.create("orders", 1, Map.of());
+            Executable putBack = snapshot(site);
+            try (Producer<String, String> running = site.producer(Map.of())) {
+                running.send(new ProducerRecord<>("orders", "lost")).get();
+                putBack.execute();
+                try (Producer<String, String> fresh = site.producer(Map.of())) {
+                    for (int number = 0; number < 5; number++) {
+                        fresh.send(new ProducerRecord<>("orders", "fresh")).get();
+                    }
+                }
+                for (int number = 0; number < 3; number++) {
+                    running.send(new ProducerRecord<>("orders", "running")).get();
+                }
+            }
+            assertThat(site.read("orders"))
+                    .filteredOn(one -> one.endsWith("=running"))
+                    .hasSize(3);
+        }
+    }
+
+    @Test
+    void aTransactionCommitsThroughARestartAndOneThatNobodyKnowsEnds() throws Throwable {
+        try (BackupSite site = BackupSite.of(OttlaCluster.builder().set("transaction.state.log.num.partitions", "1"))) {
+            site.create("known", 1, Map.of());
+            site.create("forgotten", 1, Map.of());
+            Path log = logs(site).resolve("forgotten-0");
+            try (Producer<String, String> known =
+                    site.producer(Map.of("transactional.id", "known", "transaction.timeout.ms", 600_000))) {
+                known.initTransactions();
+                known.beginTransaction();
+                known.send(new ProducerRecord<>("known", "kept")).get();
+                Executable putBack = snapshot(site, data -> TierBackupTest.copy(folder.resolve("later"), log));
+                try (Producer<String, String> forgotten = site.producer(Map.of("transactional.id", "forgotten"))) {
+                    forgotten.initTransactions();
+                    forgotten.beginTransaction();
+                    forgotten.send(new ProducerRecord<>("forgotten", "open")).get();
+                    site.cluster().stopBroker(1);
+                    forgotten.close(Duration.ZERO);
+                }
+                TierBackupTest.copy(log, folder.resolve("later"));
+                site.cluster().startBroker(1);
+                putBack.execute();
+                assertThat(site.cluster().send("forgotten", "key", "later").offset())
+                        .isEqualTo(1);
+                await().atMost(Duration.ofMinutes(2))
+                        .until(() -> site.read("forgotten").stream().anyMatch(one -> one.endsWith("=later")));
+                known.commitTransaction();
+            }
+            assertThat(site.read("forgotten")).noneMatch(one -> one.endsWith("=open"));
+            assertThat(site.read("known")).anyMatch(one -> one.endsWith("=kept"));
+        }
+    }
+
+    @Test
+    void aRestoreInPlaceFillsTheLogsAndMovesGroupsAhead() throws Throwable {
+        try (BackupSite site = BackupSite.of(nodes())) {
+            for (String topic : List.of("in", "out")) {
+                site.create(topic, 1, Map.of());
+                site.send(topic, 100);
+            }
+            site.commit("job", "in", 100);
+            site.tier(0, "flush");
+            Executable putBack = snapshot(site);
+            site.create("later", 1, Map.of());
+            for (String topic : List.of("in", "out", "later")) {
+                site.send(topic, 200);
+            }
+            site.commit("job", "in", 290);
+            site.tier(0, "flush");
+            List<String> out = site.read("out");
+            putBack.execute();
+
+            ShownWarnings warnings = new ShownWarnings(site.cluster(), 1);
+            warnings.awaitRaised("tiered_storage", "topic out", "has records that the topic lacks");
+            site.set("ottla.backup.retention.ms", "0");
+            for (int save = 0; save < 8; save++) {
+                site.tier(0, "flush");
+            }
+            assertThat(site.tier(0, "undelete")).contains("kept until you erase it");
+            assertThat(site.tier(0, "restore --in-place"))
+                    .contains(
+                            "planned partition out-0: its copy ends at offset 300, and its log at 100",
+                            "planned topic later");
+            site.tier(0, "restore --in-place --execute");
+
+            assertThat(site.read("out")).isEqualTo(out);
+            assertThat(site.read("later")).hasSize(201);
+            assertThat(site.offset("job", "in")).isEqualTo(290);
+            assertThat(site.cluster().send("out", "next", "record").offset()).isEqualTo(300);
+            site.tier(0, "flush");
+            site.tier(0, "check --records");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(site.tier(0, "undelete")).doesNotContain("copy"));
+            assertThat(site.tier(0, "status")).doesNotContain("former copy");
+        }
+    }
+
+    @Test
+    void aLogThatWasWrittenSinceKeepsItsRecordsAndSoDoesItsFormerCopy() throws Throwable {
+        try (BackupSite site = BackupSite.of(nodes())) {
+            site.create("orders", 1, Map.of());
+            site.send("orders", 100);
+            site.tier(0, "flush");
+            Executable putBack = snapshot(site);
+            site.send("orders", 200);
+            site.tier(0, "flush");
+            List<String> former = site.read("orders");
+            putBack.execute();
+            new ShownWarnings(site.cluster(), 1)
+                    .awaitRaised("tiered_storage", "topic orders", "has records that the topic lacks");
+            site.set("ottla.backup.interval.ms", "3600000");
+            site.cluster().send("orders", "written", "since");
+            List<String> own = site.read("orders");
+
+            assertThat(site.tier(1, "restore --in-place --execute"))
+                    .contains("orders-0: its log has other records than its copy");
+            site.tier(0, "flush");
+            assertThat(site.tier(1, "restore --in-place"))
+                    .contains("orders-0: its log has other records than its copy")
+                    .doesNotContain("planned partition");
+
+            assertThat(site.read("orders")).isEqualTo(own);
+            site.tier(0, "undelete --topic orders --as former --execute");
+            site.tier(0, "flush");
+            assertThat(site.read("former")).isEqualTo(former);
+            site.tier(0, "erase --topic orders --execute");
+            site.delete("former");
+            await().atMost(PATIENCE).untilAsserted(() -> site.tier(0, "erase --topic former --execute"));
+            await().atMost(PATIENCE).until(() -> !BackupSite.has(store(), "0000199 "));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(site.tier(0, "status")).doesNotContain("former copy"));
+        }
+    }
+
+    @Test
+    void aReplicaThatWasBehindLoadsTheRestAtAnUncleanElection() throws Exception {
+        try (BackupSite site = BackupSite.of(nodes().brokers(3).set("offsets.topic.replication.factor", "3"))) {
+            site.admin()
+                    .createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(2, 3)))))
+                    .all()
+                    .get();
+            site.send("orders", 100);
+            site.cluster().stopBroker(3);
+            site.send("orders", 200);
+            site.tier(0, "flush --topic orders");
+            List<String> orders = site.read("orders");
+            site.cluster().stopBroker(2);
+            site.cluster().startBroker(3);
+
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> site.admin()
+                            .electLeaders(ElectionType.UNCLEAN, Set.of(new TopicPartition("orders", 0)))
+                            .all()
+                            .get());
+
+            assertThat(site.read("orders")).isEqualTo(orders);
+        }
+    }
+}
