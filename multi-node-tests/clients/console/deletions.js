@@ -78,8 +78,10 @@ async function deleteSubject(tab, subject) {
 
 async function deleteTopic(tab) {
   await tab.visit('topics', { name: 'orders' });
+  await tab.seesOrReloads(/Backed up to\s*20/);
   await tab.askInMenu('Delete topic');
   await tab.sees(/records will be lost/);
+  await tab.sees(/The backup keeps its records up to .* for 7/);
   await tab.page.getByRole('dialog').getByText('production', { exact: true }).waitFor();
   await capture(tab, 'delete-topic');
   await tab.confirm('orders');
@@ -87,4 +89,17 @@ async function deleteTopic(tab) {
   await isGone(tab, 'topics', 'orders');
 }
 
-module.exports = [spareOwnTopics, emptyTopic, deleteGroup, deleteSubject, deleteTopic];
+async function bringTopicBack(tab) {
+  await tab.visit('topics');
+  await tab.page.getByRole('button', { name: 'Deleted topics' }).click();
+  const row = tab.page.getByRole('table', { name: 'Deleted topics' }).getByRole('row', { name: /^orders copy/ });
+  await row.first().getByRole('button', { name: 'Bring back' }).click();
+  await capture(tab, 'kept-topics');
+  await tab.page.getByRole('dialog').getByLabel('Name').fill('orders-old');
+  await tab.submit('Dry run');
+  await tab.sees(/topic orders-old: \d+ partitions?/);
+  await tab.submit('Bring back');
+  await tab.page.getByRole('heading', { name: 'orders-old' }).waitFor();
+}
+
+module.exports = [spareOwnTopics, emptyTopic, deleteGroup, deleteSubject, deleteTopic, bringTopicBack];

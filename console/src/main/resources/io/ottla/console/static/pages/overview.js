@@ -4,7 +4,7 @@ import { usePolling } from '../core/polling.js';
 import { pageUrl } from '../core/router.js';
 import { h } from '../core/view.js';
 import { lagColumn } from './groups/lag.js';
-import { backupFigure } from './topics/storage.js';
+import { backupFigure, keyNotice } from './topics/storage.js';
 import { badge, card, figures, linkTo, loaded, notice, pageHeader } from '../widgets/blocks.js';
 import { Plot } from '../widgets/plot.js';
 import { column, numberColumn, proseColumn, table } from '../widgets/table.js';
@@ -83,9 +83,12 @@ export function OverviewPage({ overview }) {
     loaded(overview, (data) => {
       const { nodes, problems } = data;
       const up = nodes.filter((node) => node.state === 'up').length;
+      const leftOut = keyNotice(tier.data?.backup);
       return [
         problems.map(problemNotice),
+        leftOut,
         problems.length === 0 &&
+          !leftOut &&
           !overview.error &&
           notice(
             'good',

@@ -1,5 +1,5 @@
 import { consoleApi, path, request } from '../../core/api.js';
-import { formatAmount, formatBytes, formatTime, inUtc, parseWallClock } from '../../core/format.js';
+import { formatAmount, formatBytes, formatDuration, formatTime, inUtc, parseWallClock } from '../../core/format.js';
 import { usePolling } from '../../core/polling.js';
 import { navigate } from '../../core/router.js';
 import { h } from '../../core/view.js';
@@ -37,10 +37,16 @@ function TopicLoss({ summary: { name, size_bytes: size } }) {
   );
 }
 
-export function deleteTopic(summary) {
+function wayBack(backup) {
+  const row = backup?.topics[0];
+  if (!['clear', 'encrypted', 'tiered'].includes(row?.copy) || !row.whole_ms) return 'This cannot be undone.';
+  return `The backup keeps its records up to ${formatTime(row.whole_ms)} for ${formatDuration(backup.keep_ms)}, under Deleted topics.`;
+}
+
+export function deleteTopic(summary, backup) {
   confirmChange({
     title: `Delete ${summary.name}`,
-    effect: 'Deletes the topic on every node, and the offsets of groups in it. This cannot be undone.',
+    effect: `Deletes the topic on every node, and the offsets of groups in it. ${wayBack(backup)}`,
     verb: 'Delete',
     danger: true,
     lost: summary.name,

@@ -1,8 +1,9 @@
 import { formatBytes, formatCount, formatShort } from '../../core/format.js';
-import { usePaged } from '../../core/polling.js';
+import { usePaged, usePolling, useRight } from '../../core/polling.js';
 import { changeQuery } from '../../core/router.js';
 import { h } from '../../core/view.js';
 import { createTopic } from './changes.js';
+import { KeptTopics } from './kept.js';
 import { badge, button, card, linkTo, loaded, pageHeader, primaryButton } from '../../widgets/blocks.js';
 import { SearchBox, column, numberColumn, pagedTable, proseColumn } from '../../widgets/table.js';
 
@@ -23,8 +24,13 @@ export function TopicsPage({ query }) {
   const toggle = button('Show internal', () => changeQuery({ internal: !internal || null, page: null }), {
     'aria-pressed': internal,
   });
+  const tier = usePolling(useRight('ALTER') ? 'tier/status' : null, 0);
+  const kept = query.kept === 'true';
+  const showKept =
+    tier.data?.backup && button('Deleted topics', () => changeQuery({ kept: !kept || null }), { 'aria-pressed': kept });
   return [
-    pageHeader('Topics', 'Sizes count all replicas on disk.', primaryButton('Create topic', createTopic)),
+    pageHeader('Topics', 'Sizes count all replicas on disk.', showKept, primaryButton('Create topic', createTopic)),
+    showKept && kept && h(KeptTopics),
     card(
       'All topics',
       [h(SearchBox), toggle],

@@ -40,11 +40,24 @@ export const storageCard = (status) =>
 
 const NOT_COPIED = { left_out: 'left out', lacks_key: 'left out: no key' };
 
+function wholeUpTo({ whole_ms: whole, records_whole_ms: records }) {
+  if (whole) return formatTime(whole);
+  return records ? `not whole; records up to ${formatTime(records)}` : 'not whole';
+}
+
 /** Up to when the backup is whole, for a line of figures. It takes the whole backup, or a topic's row. */
 export const backupFigure = (backup) =>
   backup && {
-    'Backed up to': NOT_COPIED[backup.copy] ?? (backup.whole_ms ? formatTime(backup.whole_ms) : 'not whole'),
+    'Backed up to': NOT_COPIED[backup.copy] ?? wholeUpTo(backup),
   };
+
+/** Names what a backup without a key leaves out. */
+export function keyNotice(backup) {
+  const topics = (backup?.topics ?? []).filter((row) => row.copy === 'lacks_key').map((row) => `topic ${row.topic}`);
+  const lacks = [...(backup?.lacks_users ? ['the users'] : []), ...topics];
+  const title = `The backup leaves out ${lacks.join(', ')}.`;
+  return lacks.length > 0 && notice('warning', title, 'They hold secrets, and need ottla.backup.key on every broker.');
+}
 
 export function backupNotice(row) {
   if (row?.loading > 0) return notice('warning', 'The topic is being loaded from the backup.', row.problem);

@@ -96,7 +96,7 @@ function groupsCard(use) {
 }
 
 /** A topic that Ottla needs gets no buttons: a record, a deletion or another partition would break its user. */
-function actions({ summary, operations, purpose }) {
+function actions({ summary, operations, purpose }, backup) {
   const may = (operation) => !purpose && operations.includes(operation);
   return [
     may('WRITE') && primaryButton('Produce', () => produceRecord(summary)),
@@ -105,7 +105,7 @@ function actions({ summary, operations, purpose }) {
       may('DELETE') && [
         dangerButton('Delete records', () => deleteRecords(summary, 'timestamp')),
         dangerButton('Empty topic', () => deleteRecords(summary, 'end')),
-        dangerButton('Delete topic', () => deleteTopic(summary)),
+        dangerButton('Delete topic', () => deleteTopic(summary, backup)),
       ],
     ),
   ];
@@ -119,7 +119,7 @@ export function TopicPage({ name, query, overview }) {
   const tiered = tier.data?.partitions ?? [];
   const backup = tier.data?.backup?.topics[0];
   return [
-    pageHeader(name, 'Topic', result.data && actions(result.data)),
+    pageHeader(name, 'Topic', result.data && actions(result.data, tier.data?.backup)),
     loaded(result, ({ summary, operations, purpose, violations = [] }) => [
       purposeNotice(purpose),
       contractNotice(violations),
