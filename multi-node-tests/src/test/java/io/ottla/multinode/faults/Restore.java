@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
+import io.ottla.multinode.streams.FinalWindows;
 import io.ottla.multinode.workload.Workload;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 
 /** The oracle {@code restore}. The loads have finished. */
 final class Restore {
+    private static final int WINDOWS = 30;
+
     private Restore() {}
 
     /** A second cluster restores one tiered topic, and the topic's history must hold there too. */
@@ -42,6 +45,7 @@ final class Restore {
             get(admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("alice", kind, "secret")))
                     .all());
         }
+        FinalWindows.count(old.bootstrap(), 0, WINDOWS);
         Inventory before = Inventory.of(old.bootstrap());
         tier(old, "flush");
         tier(old, "check --records");
@@ -53,6 +57,7 @@ final class Restore {
                         .contains("nothing is repeated"));
         Inventory after = Inventory.of(stage.cluster().bootstrap());
         after.assertHasAllOf(before);
+        FinalWindows.count(stage.cluster().bootstrap(), WINDOWS, 2 * WINDOWS);
         return after;
     }
 

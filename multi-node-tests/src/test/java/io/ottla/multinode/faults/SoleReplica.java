@@ -37,6 +37,9 @@ final class SoleReplica {
     static SoleReplica on(Scene scene, int node) {
         SoleReplica sole = new SoleReplica(scene, node, scene.createTopic("sole", List.of(node), Map.of()));
         JavaClients.produce(sole.bootstrap(), sole.partition.topic(), 0, RECORDS);
+        if (scene.stage().hasBackup()) {
+            StoreActs.tier(scene.node(node), "flush --topic " + sole.partition.topic());
+        }
         return sole;
     }
 
@@ -89,7 +92,7 @@ final class SoleReplica {
                 .hasSize(RECORDS);
     }
 
-    /** Its log is gone for good. The unclean election of docs/clusters.md lets it begin anew. */
+    /** Its log is gone for good. The unclean election of docs/clusters.md fills it from the backup, or lets it begin anew. */
     void acceptLoss() {
         assertOffline();
         scene.note("elect an unclean leader of " + partition);
@@ -102,7 +105,8 @@ final class SoleReplica {
         }
         scene.awaitLeader(partition, node);
         JavaClients.produce(bootstrap(), partition.topic(), 0, 1);
-        assertThat(JavaClients.ends(bootstrap(), partition.topic())).containsEntry(partition, 1L);
+        assertThat(JavaClients.ends(bootstrap(), partition.topic()))
+                .containsEntry(partition, scene.stage().hasBackup() ? RECORDS + 1L : 1L);
         scene.deleteTopic(partition.topic());
     }
 

@@ -54,6 +54,7 @@ final class Stage implements AutoCloseable {
     private final Deque<Site> vacant;
     private Optional<S3Server> store = Optional.empty();
     private Optional<UnequalNodes> unequal = Optional.empty();
+    private boolean hasBackup;
     private Optional<ClusterOfProcesses> cluster = Optional.empty();
     private Optional<Security> secured = Optional.empty();
     private NodeSettings common = NodeSettings.named("node");
@@ -114,7 +115,8 @@ final class Stage implements AutoCloseable {
             store = ifPossible(Act.Need.STORE, this::startStore);
             settings = withStore(settings);
         }
-        if (plan.hasBackup()) {
+        hasBackup = plan.hasBackup();
+        if (hasBackup) {
             settings = settings.with(BACKUP);
         }
         if (plan.has(Act.UPGRADE)) {
@@ -219,6 +221,10 @@ final class Stage implements AutoCloseable {
 
     boolean has(Act.Need need) {
         return whyLacking(need).isEmpty();
+    }
+
+    boolean hasBackup() {
+        return hasBackup;
     }
 
     Optional<String> whyLacking(Act.Need need) {
