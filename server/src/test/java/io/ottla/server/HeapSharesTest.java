@@ -34,10 +34,10 @@ class HeapSharesTest {
             asking = folders.flatMap(HeapSharesTest::sourcesThatAsk).toList();
         }
 
-        // The other two run in worker processes.
+        // The others run in worker processes, or in users' Streams applications.
         assertThat(asking)
                 .extracting(file -> file.getFileName().toString())
-                .containsExactlyInAnyOrder("HeapAccount.java", "HeapGauge.java", "Mirror.java");
+                .containsExactlyInAnyOrder("HeapAccount.java", "HeapGauge.java", "Mirror.java", "Settings.java");
     }
 
     private static Stream<Path> sourcesThatAsk(Path folder) {

@@ -115,6 +115,9 @@ class LevelsTest {
     /** What an operator knows it as. */
     private static String describe(Capability capability) {
         return switch (capability) {
+            case WHOLE_BACKUP ->
+                "[one key for all records](backup.md#the-key) in the store, and cheaper rounds of the backup";
+            case SAFE_STARTS -> "[safe starts](runbooks/recovery.md#restore-a-backup) from older folders";
             case SECURITY -> "SCRAM users, delegation tokens, ACLs and quotas";
             case LINKS -> "links";
             case REPLICA_DETAILS -> "a replica count for each partition, and the repair of damaged replicas";

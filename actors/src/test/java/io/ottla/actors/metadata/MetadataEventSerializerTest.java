@@ -117,7 +117,7 @@ class MetadataEventSerializerTest {
                                         12,
                                         1L << 40,
                                         65_536,
-                                        new TierTotals(2, 1L << 33, 5, 20, 100, 4),
+                                        new TierTotals(2, 1L << 33, 5, 20, 100, 4, List.of("3fa1")),
                                         Optional.of(15L),
                                         1L << 41)),
                         new TierEvent.TombstoneLeft(new Uuid(3, 4), List.of(), Map.of(), Optional.empty()),

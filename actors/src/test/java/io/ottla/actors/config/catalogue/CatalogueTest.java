@@ -54,6 +54,7 @@ class CatalogueTest {
                         "ottla.backup.enable",
                         "ottla.backup.encrypt.topics",
                         "ottla.backup.exclude",
+                        "ottla.backup.former.keys",
                         "ottla.backup.interval.ms",
                         "ottla.backup.key",
                         "ottla.backup.retention.ms",

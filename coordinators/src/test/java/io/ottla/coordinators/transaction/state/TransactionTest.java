@@ -65,7 +65,10 @@ class TransactionTest {
 
         assertThat(after.producerId()).isGreaterThan(before.producerId() + 1_000);
         assertThat(transaction.add(before, ORDERS)).isNotEqualTo(Errors.NONE);
-        assertThat(transaction.init()).isEqualTo(InitResult.of(after.producerId(), (short) 1));
+        assertThat(after.epoch())
+                .as("Flink takes epoch 0 for an id that was never used")
+                .isEqualTo((short) 1);
+        assertThat(transaction.init()).isEqualTo(InitResult.of(after.producerId(), (short) 2));
     }
 
     @Test
