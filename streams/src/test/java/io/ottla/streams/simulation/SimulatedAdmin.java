@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -92,7 +93,9 @@ record SimulatedAdmin(SimulatedLog log) {
                 false,
                 log.describe(topic).stream()
                         .map(info -> new TopicPartitionInfo(info.partition(), null, List.of(), List.of()))
-                        .toList());
+                        .toList(),
+                Set.of(),
+                log.topicIds.get(topic));
     }
 
     public CreateTopicsResult createTopics(Collection<NewTopic> topics, CreateTopicsOptions options) {

@@ -20,6 +20,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
@@ -67,6 +68,7 @@ final class SimulatedLog {
     private final List<Transaction> open = new ArrayList<>();
     private final Time time;
     final Map<String, Integer> topics = new TreeMap<>();
+    final Map<String, Uuid> topicIds = new HashMap<>();
     final Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>();
 
     /** The producer that has each transactional id. */
@@ -74,6 +76,8 @@ final class SimulatedLog {
 
     /** Whether no broker answers. */
     boolean absent;
+
+    private long createdTopics;
 
     SimulatedLog(Time time) {
         this.time = time;
@@ -85,7 +89,9 @@ final class SimulatedLog {
         }
     }
 
+    /** Replaces a topic of this name. */
     void create(String topic, int count) {
+        topicIds.put(topic, new Uuid(1, ++createdTopics));
         topics.put(topic, count);
         for (int number = 0; number < count; number++) {
             partitions.put(new TopicPartition(topic, number), new ArrayList<>());

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.processor.RecordContext;
 import org.apache.kafka.streams.processor.StateStore;
@@ -52,21 +52,18 @@ public final class GlobalStores implements TaskHost {
     private @Nullable Task core;
     private boolean hasCheckpoint = true;
 
-    /** They are closed at first. */
-    public GlobalStores(Instance app, LocalState state, Map<TopicPartition, String> sources) {
+    /** They are closed at first. The ids are of those topics whose id is known. */
+    public GlobalStores(
+            Instance app, LocalState state, Map<TopicPartition, String> sources, Map<String, Uuid> topicIds) {
         this.app = app;
         this.state = state;
         this.sources = new HashMap<>(sources);
         part = Objects.requireNonNull(app.plan().global());
-        files = new TaskFiles(app, state.directory(), StateDirectory.GLOBAL, part);
+        files = new TaskFiles(app, state.directory(), StateDirectory.GLOBAL, part, topicIds);
     }
 
     /** Opens the stores on the files that can be trusted, and starts their processors. */
     public void open() {
-        if (hasChangedATopic()) {
-            LOG.warn("The global stores are loaded anew, because one of them may have had another topic");
-            files.wipe();
-        }
         files.open(
                 () -> {
                     core = new Task(ID, part, app.plan().taskConfig(), this);
@@ -76,17 +73,6 @@ public final class GlobalStores implements TaskHost {
         positions.putAll(files.savedPositions(core(), sources));
         files.deleteLibraryCopy(core().stores());
         core().start();
-    }
-
-    /** The checkpoint does not tell which store a topic has filled. */
-    private boolean hasChangedATopic() {
-        Set<String> before = topics(files.checkpoint().read().orElse(Map.of()));
-        Set<String> now = topics(sources);
-        return !now.containsAll(before) && !before.containsAll(now);
-    }
-
-    private static Set<String> topics(Map<TopicPartition, ?> byPartition) {
-        return byPartition.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
     }
 
     private Task core() {

@@ -79,7 +79,7 @@ public final class LocalTask implements TaskHost {
                 .collect(Collectors.toUnmodifiableMap(
                         logged -> new TopicPartition(logged.getValue(), id.partition()), Map.Entry::getKey));
         written = Set.copyOf(app.ownChangelogs(id));
-        files = new TaskFiles(app, state.directory(), id.toString(), part);
+        files = new TaskFiles(app, state.directory(), id.toString(), part, Map.of());
     }
 
     /** The sub-topology's number and the partition. */

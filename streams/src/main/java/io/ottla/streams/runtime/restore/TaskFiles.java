@@ -7,23 +7,32 @@ import io.ottla.streams.store.DamagedStoreException;
 import io.ottla.streams.task.Task;
 import io.ottla.streams.topology.Subtopology;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.streams.errors.ProcessorStateException;
 import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.errors.TopologyException;
 import org.apache.kafka.streams.processor.StateStore;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The folder of one task. Decides which of its files can be trusted, and deletes the others. */
 final class TaskFiles {
     private static final Logger LOG = LoggerFactory.getLogger(TaskFiles.class);
+
+    /** An empty file that goes with a deleted folder. It stands for the files of custom stores, whose names are not known. */
+    private static final String OPENED = ".opened";
 
     private final Instance app;
     private final Settings settings;
@@ -32,13 +41,23 @@ final class TaskFiles {
     private final Subtopology part;
     private final Checkpoint checkpoint;
 
-    TaskFiles(Instance app, StateDirectory directory, String folder, Subtopology part) {
+    /** By topic. */
+    private final Map<String, Checkpoint.Target> targets = new HashMap<>();
+
+    /** The files as the stores found them. Open stores go on without deleted files, so a checkpoint must still require these. */
+    private final Set<String> opened = new HashSet<>();
+
+    /** The ids are of those topics whose id is known. */
+    TaskFiles(Instance app, StateDirectory directory, String folder, Subtopology part, Map<String, Uuid> topicIds) {
         this.app = app;
         settings = app.settings();
         this.directory = directory;
         this.folder = folder;
         this.part = part;
         checkpoint = new Checkpoint(directory.folder(folder));
+        part.changelogs()
+                .forEach((store, topic) ->
+                        targets.put(topic, new Checkpoint.Target(store, topicIds.getOrDefault(topic, Uuid.ZERO_UUID))));
     }
 
     Checkpoint checkpoint() {
@@ -70,17 +89,40 @@ final class TaskFiles {
         }
     }
 
-    /** The next offset of each changelog that the open files lack, given the store that each one fills. */
+    /** The next offset of each changelog that the files lack, given the store that each one fills. Call it right after {@link #open}. */
     Map<TopicPartition, Long> savedPositions(Task core, Map<TopicPartition, String> changelogs) {
-        Map<TopicPartition, Long> saved = checkpoint.read().orElse(Map.of());
-        if (!saved.isEmpty() && checkpoint.anyHasHeaders(part.stores().keySet())) {
+        noteOpenedFiles(core);
+        Checkpoint.Content saved = checkpoint.content().orElse(Checkpoint.Content.EMPTY);
+        if (!saved.offsets().isEmpty() && checkpoint.anyHasHeaders(part.stores().keySet())) {
             // The values may have gained their headers just now.
             checkpoint.write(saved, part.stores().keySet());
         }
         Map<TopicPartition, Long> positions = new HashMap<>();
-        changelogs.forEach((changelog, store) ->
-                positions.put(changelog, savedPosition(core, store, changelog, saved.getOrDefault(changelog, 0L))));
+        changelogs.forEach((changelog, store) -> {
+            String database = Checkpoint.database(store);
+            boolean sameFiles = opened.contains(database) == saved.files().contains(database);
+            long offset = sameFiles ? saved.offsets().getOrDefault(changelog, 0L) : 0;
+            positions.put(changelog, savedPosition(core, store, changelog, offset));
+        });
         return positions;
+    }
+
+    private void noteOpenedFiles(Task core) {
+        opened.clear();
+        opened.addAll(checkpoint.databases(part.stores().keySet()));
+        boolean hasCustomFiles = core.stores().entrySet().stream()
+                .anyMatch(store ->
+                        store.getValue().persistent() && !opened.contains(Checkpoint.database(store.getKey())));
+        if (hasCustomFiles) {
+            Path mark = directory.folder(folder).resolve(OPENED);
+            try {
+                Files.createDirectories(directory.folder(folder));
+                Files.writeString(mark, "");
+            } catch (IOException e) {
+                throw new ProcessorStateException("Cannot write " + mark + ": " + e, e);
+            }
+            opened.add(OPENED);
+        }
     }
 
     /** A custom store may keep the offset of its last change itself. */
@@ -104,7 +146,9 @@ final class TaskFiles {
                 .removeIf(changelog -> !Objects.requireNonNull(core.stores().get(changelogs.get(changelog)))
                         .persistent());
         if (core.stores().values().stream().anyMatch(StateStore::persistent)) {
-            checkpoint.write(durable, part.stores().keySet());
+            checkpoint.write(
+                    new Checkpoint.Content(durable, targets, opened),
+                    part.stores().keySet());
         }
     }
 
@@ -120,10 +164,33 @@ final class TaskFiles {
         refuseUnreadableState();
         if (checkpoint.read().isEmpty() && (settings.exactlyOnce() || part.global() || checkpoint.exists())) {
             wipe();
-        } else if (directory.libraryRanSince(folder) || mayLackDeletions()) {
+        } else if (directory.libraryRanSince(folder) || hasOtherTargets() || mayLackDeletions()) {
             // While Kafka's library ran, the changelogs may have been reset or have lost deletions to compaction.
             wipeLoggedStores();
         }
+    }
+
+    private boolean hasOtherTargets() {
+        Checkpoint.Content saved = checkpoint.content().orElse(Checkpoint.Content.EMPTY);
+        Optional<String> topic = saved.offsets().keySet().stream()
+                .map(TopicPartition::topic)
+                .filter(name -> hasOtherTarget(name, saved.targets().get(name)))
+                .findAny();
+        topic.ifPresent(name -> LOG.warn(
+                "Task {} is restored anew: its position in {} may be that of another store, or of an earlier topic of that name",
+                folder,
+                name));
+        return topic.isPresent();
+    }
+
+    private boolean hasOtherTarget(String topic, Checkpoint.@Nullable Target before) {
+        Checkpoint.Target now = targets.get(topic);
+        if (now == null) {
+            // A task may lose a store and keep the others. A global store that came back would get its records twice.
+            return part.global() || (before != null && part.changelogs().containsKey(before.store()));
+        }
+        // Only the name of an internal changelog tells its store.
+        return before == null ? part.reads(topic) : !before.matches(now);
     }
 
     private boolean mayLackDeletions() {

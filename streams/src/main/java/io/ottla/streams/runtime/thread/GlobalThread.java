@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -26,6 +27,7 @@ import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.CloseOptions;
@@ -164,6 +166,19 @@ final class GlobalThread extends Worker {
         return sources;
     }
 
+    /** The admin client may ask a broker that does not know a new topic yet. */
+    private Map<String, Uuid> findTopicIds() {
+        Set<String> topics = Set.copyOf(
+                Objects.requireNonNull(app.plan().global()).changelogs().values());
+        Map<String, Uuid> ids = new HashMap<>();
+        TopicLookup.untilFound(
+                        app.time(),
+                        () -> retrying(() -> app.brokers().describe(topics, new DescribeTopicsOptions())),
+                        found -> stopping || found.size() == topics.size())
+                .forEach((name, topic) -> ids.put(name, Objects.requireNonNullElse(topic.topicId(), Uuid.ZERO_UUID)));
+        return ids;
+    }
+
     private void advance() {
         try {
             if (stores == null) {
@@ -189,8 +204,9 @@ final class GlobalThread extends Worker {
         if (stopping) {
             return;
         }
+        Map<String, Uuid> topicIds = findTopicIds();
         Map<TopicPartition, Long> ends = retrying(() -> consumer.endOffsets(sources.keySet()));
-        GlobalStores global = new GlobalStores(app, state, sources);
+        GlobalStores global = new GlobalStores(app, state, sources, topicIds);
         stores = global;
         global.open();
         loads.clear();

@@ -1,0 +1,172 @@
+package io.ottla.streams.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A position counts only for the files and the topic that it was written for. */
+class SavedPositionsTest {
+    @TempDir
+    Path folder;
+
+    private OneMachine machine;
+
+    @BeforeEach
+    void prepare() {
+        machine = new OneMachine(folder, "in");
+    }
+
+    @AfterEach
+    void release() {
+        machine.close();
+    }
+
+    private static Topology globalTable(String store) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.globalTable("in", Materialized.as(store));
+        return builder.build();
+    }
+
+    private static Topology sourceTable(String store) {
+        Properties optimized = new Properties();
+        optimized.put("topology.optimization", "all");
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("in", Materialized.as(store));
+        return builder.build(optimized);
+    }
+
+    private static Topology counts() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in").groupByKey().count(Materialized.as("counts"));
+        return builder.build();
+    }
+
+    @Test
+    void aRenamedGlobalTableHasAllRowsAndSoHasItsRollback() {
+        machine.write("in", "tea", "3");
+        machine.start(globalTable("old"));
+        machine.stop();
+        machine.write("in", "milk", "1");
+
+        machine.start(globalTable("new"));
+        assertThat(machine.rows("new")).isEqualTo(Map.of("tea", "3", "milk", "1"));
+        machine.start(globalTable("old"));
+        assertThat(machine.rows("old")).isEqualTo(Map.of("tea", "3", "milk", "1"));
+    }
+
+    @Test
+    void aRenamedTableThatIsRestoredFromItsInputHasAllRows() {
+        machine.start(sourceTable("old"));
+        machine.process("in", "tea", "3");
+
+        machine.start(sourceTable("new"));
+
+        assertThat(machine.rows("new")).isEqualTo(Map.of("tea", "3"));
+    }
+
+    @Test
+    void aGlobalTableFollowsATopicThatWasCreatedAgain() {
+        machine.write("in", "old", "1");
+        machine.start(globalTable("rows"));
+        machine.stop();
+        machine.cluster.log.create("in", 1);
+        machine.write("in", "a", "2");
+        machine.write("in", "b", "2");
+
+        machine.start(globalTable("rows"));
+
+        assertThat(machine.rows("rows")).isEqualTo(Map.of("a", "2", "b", "2"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"at_least_once", "exactly_once_v2"})
+    void aCountOutlastsTheDeletionOfItsFolderUnderARunningInstance(String guarantee) throws IOException {
+        machine.settings.put("processing.guarantee", guarantee);
+        machine.start(counts());
+        machine.process("in", "k", "v");
+        machine.start(counts());
+        Utils.delete(folder.resolve("app").toFile());
+
+        machine.start(counts());
+        machine.process("in", "k", "v");
+
+        assertThat(machine.rows("counts")).isEqualTo(Map.of("k", 2L));
+    }
+
+    @Test
+    void aGlobalTableOutlastsTheDeletionOfItsFolderUnderARunningInstance() throws IOException {
+        machine.write("in", "tea", "3");
+        machine.start(globalTable("rows"));
+        machine.start(globalTable("rows"));
+        Utils.delete(folder.resolve("app").toFile());
+
+        machine.start(globalTable("rows"));
+
+        assertThat(machine.rows("rows")).isEqualTo(Map.of("tea", "3"));
+    }
+
+    @Test
+    void aGlobalTableIsLoadedAgainIfItsCheckpointNamesNoStore() throws IOException {
+        machine.start(globalTable("rows"));
+        machine.stop();
+        machine.write("in", "tea", "3");
+        Files.write(
+                folder.resolve("app/ottla/global/checkpoint"),
+                List.of("ottla-checkpoint 1", "+rocksdb/rows/CURRENT", "in 0 1"));
+
+        machine.start(globalTable("rows"));
+
+        assertThat(machine.rows("rows")).isEqualTo(Map.of("tea", "3"));
+    }
+
+    @Test
+    void aPositionWithoutItsDatabaseDoesNotCount() throws IOException {
+        machine.start(counts());
+        machine.process("in", "k", "v");
+        machine.stop();
+        Utils.delete(folder.resolve("app/ottla/0_0/rocksdb").toFile());
+        Files.write(
+                folder.resolve("app/ottla/0_0/checkpoint"), List.of("ottla-checkpoint 1", "app-counts-changelog 0 1"));
+
+        machine.start(counts());
+
+        assertThat(machine.rows("counts")).isEqualTo(Map.of("k", 1L));
+    }
+
+    @Test
+    void anUnchangedStoreKeepsItsFiles() throws IOException {
+        List<Path> signs = new ArrayList<>();
+        machine.write("in", "tea", "3");
+        machine.start(globalTable("rows"));
+        signs.add(Files.createFile(folder.resolve("app/ottla/global/rocksdb/rows/sign")));
+        machine.start(globalTable("rows"));
+        machine.start(counts());
+        machine.process("in", "k", "v");
+        machine.stop();
+        signs.add(Files.createFile(folder.resolve("app/ottla/0_0/rocksdb/counts/sign")));
+        // Release 0.4.0 names no store, but the name of a changelog tells it.
+        Files.write(
+                folder.resolve("app/ottla/0_0/checkpoint"),
+                List.of("ottla-checkpoint 1", "+rocksdb/counts/CURRENT", "app-counts-changelog 0 1"));
+        machine.start(counts());
+        machine.start(counts());
+
+        assertThat(signs).allMatch(Files::exists);
+    }
+}
