@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -103,27 +102,7 @@ class GlobalStoresTest extends OnCluster {
     }
 
     @Test
-    void aLoadSkipsTheUnreadableRecordsThatARunningInstanceSkips() {
-        settings.put("deserialization.exception.handler", LogAndContinueExceptionHandler.class);
-        Deserializer<String> picky = (topic, bytes) -> {
-            String text = new StringDeserializer().deserialize(topic, bytes);
-            return Long.toString(Long.parseLong(text));
-        };
-        StreamsBuilder builder = new StreamsBuilder();
-        builder.globalTable(
-                id,
-                Consumed.with(Serdes.String(), Serdes.serdeFrom(new StringSerializer(), picky)),
-                Materialized.as("store"));
-        write("no number", "7");
-
-        KafkaStreams streams = start(builder);
-
-        awaitValue(streams, "7", "7");
-        assertThat(value(streams, "no number")).isNull();
-    }
-
-    @Test
-    void theNextStartReadsTheRowsAgainThatALoadHasSkipped() {
+    void aTableHasTheRowsThatWereLoadedWhileItsDeserializerWasDown() {
         settings.put("deserialization.exception.handler", LogAndContinueExceptionHandler.class);
         AtomicBoolean outage = new AtomicBoolean(true);
         Deserializer<String> remote = (topic, bytes) -> {
@@ -132,22 +111,18 @@ class GlobalStoresTest extends OnCluster {
             }
             return new StringDeserializer().deserialize(topic, bytes);
         };
-        Supplier<StreamsBuilder> table = () -> {
-            StreamsBuilder builder = new StreamsBuilder();
-            builder.globalTable(
-                    id,
-                    Consumed.with(Serdes.String(), Serdes.serdeFrom(new StringSerializer(), remote)),
-                    Materialized.as("store"));
-            return builder;
-        };
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.globalTable(
+                id,
+                Consumed.with(Serdes.String(), Serdes.serdeFrom(new StringSerializer(), remote)),
+                Materialized.as("store"));
         write("a");
-        KafkaStreams first = start(table.get());
-        await(() -> first.state() == KafkaStreams.State.RUNNING);
-        first.close();
+        KafkaStreams streams = start(builder);
+        await(() -> streams.state() == KafkaStreams.State.RUNNING);
 
         outage.set(false);
 
-        awaitValue(start(table.get()), "a", "a");
+        awaitValue(streams, "a", "a");
     }
 
     /** It knows only the events of its application. */

@@ -5,6 +5,7 @@ import io.ottla.streams.dsl.options.NamedView;
 import io.ottla.streams.dsl.options.RepartitionedView;
 import io.ottla.streams.operator.Lookup;
 import io.ottla.streams.operator.Operator;
+import io.ottla.streams.operator.TableReader;
 import io.ottla.streams.topology.Graph;
 import io.ottla.streams.topology.NodeSpec;
 import io.ottla.streams.topology.SinkSpec;
@@ -245,7 +246,10 @@ public final class Dsl {
         if (table.versioned) {
             throw new TopologyException("A global table cannot be versioned");
         }
-        return new GlobalTable<>(table.queryableStoreName(), table.lookup());
+        List<String> stores = table.lookup().stores();
+        return new GlobalTable<>(
+                table.queryableStoreName(),
+                new Lookup(stores, context -> TableReader.ofGlobal(context, stores.get(0)), false));
     }
 
     record GlobalTable<K, V>(@Nullable String queryableStoreName, Lookup lookup) implements GlobalKTable<K, V> {}

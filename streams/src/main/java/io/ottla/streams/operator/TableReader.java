@@ -1,5 +1,6 @@
 package io.ottla.streams.operator;
 
+import io.ottla.streams.store.GlobalRows;
 import io.ottla.streams.store.ValueFormat;
 import org.apache.kafka.streams.kstream.Window;
 import org.apache.kafka.streams.kstream.Windowed;
@@ -39,6 +40,15 @@ public interface TableReader {
     @SuppressWarnings("unchecked") // That is the type of the timestamped format.
     static @Nullable ValueAndTimestamp<Object> stamped(ValueFormat format, @Nullable Object row) {
         return (ValueAndTimestamp<Object>) format.rewrap(row, ValueFormat.TIMESTAMPED);
+    }
+
+    /** Reads a global table. The deserialization handler decides about a row that cannot be read. */
+    static TableReader ofGlobal(OperatorContext context, String name) {
+        StateStore store = context.api().getStateStore(name);
+        ValueFormat format = ValueFormat.of(store);
+        return (key, time) -> stamped(
+                format,
+                GlobalRows.get(store, key, (row, cause) -> context.task().unreadableRow(context.node(), row, cause)));
     }
 
     /** Reads a store of any built-in kind. */

@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiConsumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serializer;
@@ -93,6 +95,23 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
     @Override
     public @Nullable V get(K key) {
         return lookUp("get", rawKey(key));
+    }
+
+    /** Gives a row that the deserializer fails on to the callback, without a partition and an offset, and returns null for it. */
+    @Nullable
+    V get(K key, BiConsumer<ConsumerRecord<byte[], byte[]>, Exception> unreadable) {
+        long began = meters.start();
+        Bytes address = rawKey(key);
+        byte[] raw = lookUpBytes(address);
+        try {
+            return decode(raw);
+        } catch (Exception e) {
+            // Asking for the serdes throws if the cause is a closed store.
+            unreadable.accept(new ConsumerRecord<>(serdes().topic(), -1, -1, address.get(), format.value(raw)), e);
+            return null;
+        } finally {
+            meters.stop("get", began);
+        }
     }
 
     @Override

@@ -8,7 +8,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.DeserializationExceptionHandler;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
-import org.apache.kafka.streams.errors.LogAndFailExceptionHandler;
 import org.apache.kafka.streams.errors.LogAndFailProcessingExceptionHandler;
 import org.apache.kafka.streams.errors.ProcessingExceptionHandler;
 import org.apache.kafka.streams.errors.ProcessorStateException;
@@ -33,8 +32,6 @@ final class RecordFailures {
     /** Passes through the upstream processors without being handled again. */
     private @Nullable RuntimeException fatal;
 
-    private long unreadable;
-
     RecordFailures(TaskContext task, StreamsConfig config) {
         this.task = task;
         reading = config.deserializationExceptionHandler();
@@ -44,17 +41,11 @@ final class RecordFailures {
                 : config.processingExceptionHandler();
     }
 
-    boolean maySkipUnreadable() {
-        return reading.getClass() != LogAndFailExceptionHandler.class;
-    }
-
-    long unreadable() {
-        return unreadable;
-    }
-
     void deserialization(String node, ConsumerRecord<byte[], byte[]> raw, Exception cause) {
-        unreadable++;
-        ErrorContext where = new ErrorContext(Origin.of(raw, raw.timestamp()), node, task.taskId());
+        deserialization(new ErrorContext(Origin.of(raw, raw.timestamp()), node, task.taskId()), raw, cause);
+    }
+
+    void deserialization(ErrorContext where, ConsumerRecord<byte[], byte[]> raw, Exception cause) {
         var response = ask(where, () -> reading.handleError(where, raw, cause));
         settle(
                 "deserialization",

@@ -77,16 +77,6 @@ public final class Task {
         return transactions;
     }
 
-    /** Whether the application has a handler that may skip a record that cannot be deserialized. */
-    public boolean maySkipUnreadable() {
-        return context.failures.maySkipUnreadable();
-    }
-
-    /** How many records the deserializers have failed on. */
-    public long unreadableRecords() {
-        return context.failures.unreadable();
-    }
-
     /** The open stores by name. */
     public Map<String, StateStore> stores() {
         return context.stores;

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.streams.StreamsConfig;
@@ -73,6 +74,11 @@ public class TaskContext extends BaseContext implements StoreContext {
     /** The stream times of operators, which survive a restart too. */
     public OperatorTimes times() {
         return times;
+    }
+
+    /** Asks the deserialization handler about a row that a node needs for the current record. Throws unless the handler resumes. */
+    public void unreadableRow(String node, ConsumerRecord<byte[], byte[]> row, Exception cause) {
+        failures.deserialization(new ErrorContext(current, node, taskId()), row, cause);
     }
 
     /** One object for all processors of this task that ask for the name. */

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -30,6 +33,8 @@ final class GlobalData {
     private static final String ROWS = "rows-changelog";
 
     private static final String EVENTS = "events";
+    private static final String RENAMED = "renamed-rows";
+    private static final String UNREADABLE = "unreadable";
     private static final int MAX_PARTITIONS = 4;
 
     /** It knows only the application's inputs. */
@@ -40,7 +45,8 @@ final class GlobalData {
         }
     }
 
-    private final Map<String, Long> rows = new TreeMap<>();
+    private final Set<String> keys = new TreeSet<>();
+    private final Map<String, Object> rows = new TreeMap<>();
     private final Map<String, Long> counts = new TreeMap<>();
     private final SimulatedLog log;
     private final Random random;
@@ -63,8 +69,10 @@ final class GlobalData {
         }
     }
 
+    /** The table has another name at some starts. */
     void addTo(StreamsBuilder builder) {
-        builder.globalTable(ROWS, Consumed.with(Serdes.String(), Serdes.Long()), Materialized.as(store(ROWS)));
+        String name = random.nextInt(4) == 0 ? RENAMED : ROWS;
+        builder.globalTable(ROWS, Consumed.with(Serdes.String(), Serdes.Long()), Materialized.as(store(name)));
         ProcessorSupplier<String, Long, Void, Void> counting = () -> new ContextualProcessor<>() {
             @Override
             public void process(Record<String, Long> record) {
@@ -93,8 +101,12 @@ final class GlobalData {
         int partition = random.nextInt(log.topics.get(topic));
         String key = partition + "/" + random.nextInt(5);
         long value = random.nextLong();
+        keys.add(key);
         if (skipsUnreadable && random.nextInt(10) == 0) {
-            append(topic, partition, "unreadable", new byte[1]);
+            if (topic.equals(ROWS)) {
+                rows.put(key, UNREADABLE);
+            }
+            append(topic, partition, key, new byte[1]);
         } else if (topic.equals(ROWS) && random.nextInt(4) == 0) {
             rows.remove(key);
             append(topic, partition, key, null);
@@ -123,16 +135,25 @@ final class GlobalData {
                 || !process.globalReader.hasRead(EVENTS)) {
             return false;
         }
-        assertThat(contents(stores.get(ROWS))).as("the table of %s", process).isEqualTo(rows);
+        assertThat(contents(stores.getOrDefault(ROWS, stores.get(RENAMED))))
+                .as("the table of %s", process)
+                .isEqualTo(rows);
         assertThat(contents(stores.get(EVENTS))).as("the counts of %s", process).isEqualTo(counts);
         return true;
     }
 
-    private static Map<Object, Object> contents(Object store) {
+    @SuppressWarnings("unchecked") // Both stores have strings as keys.
+    private Map<Object, Object> contents(Object store) {
         Map<Object, Object> contents = new TreeMap<>();
-        try (var entries = ((KeyValueStore<?, ?>) store).all()) {
-            entries.forEachRemaining(entry -> contents.put(
-                    entry.key, entry.value instanceof ValueAndTimestamp<?> row ? row.value() : entry.value));
+        for (String key : keys) {
+            try {
+                Object found = ((KeyValueStore<String, ?>) store).get(key);
+                if (found != null) {
+                    contents.put(key, found instanceof ValueAndTimestamp<?> row ? row.value() : found);
+                }
+            } catch (SerializationException e) {
+                contents.put(key, UNREADABLE);
+            }
         }
         return contents;
     }

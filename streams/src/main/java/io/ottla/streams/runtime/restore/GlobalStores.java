@@ -22,8 +22,6 @@ import org.apache.kafka.streams.processor.RecordContext;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.TaskId;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The global stores of an instance. A table equals its topic up to its positions, and the processor of another store has had each
@@ -32,8 +30,6 @@ import org.slf4j.LoggerFactory;
 public final class GlobalStores implements TaskHost {
     /** The id under which they appear in metrics and failures. */
     public static final TaskId ID = new TaskId(-1, -1);
-
-    private static final Logger LOG = LoggerFactory.getLogger(GlobalStores.class);
 
     private final Instance app;
     private final LocalState state;
@@ -45,9 +41,6 @@ public final class GlobalStores implements TaskHost {
     private final Map<TopicPartition, String> sources;
 
     private final Map<TopicPartition, Long> positions = new HashMap<>();
-
-    /** Where the load of a table has begun to skip records. The next start reads from there again. */
-    private final Map<TopicPartition, Long> skippedFrom = new HashMap<>();
 
     private @Nullable Task core;
     private boolean hasCheckpoint = true;
@@ -105,26 +98,17 @@ public final class GlobalStores implements TaskHost {
     }
 
     /**
-     * Takes records that were there at the start. A table takes their bytes, unless a running instance would have skipped the
-     * unreadable ones. As in Kafka Streams, no processor gets those without a key.
+     * Takes records that were there at the start. A table takes their bytes. As in Kafka Streams, no processor gets those without a key.
      */
     public void load(TopicPartition source, List<ConsumerRecord<byte[], byte[]>> records) {
-        boolean isTable = !app.plan().reprocesses(storeOf(source));
-        if (isTable && !core().maySkipUnreadable()) {
+        if (app.plan().reprocesses(storeOf(source))) {
+            process(
+                    source,
+                    records.stream().filter(record -> record.key() != null).toList());
+        } else {
             core().restore(storeOf(source), records);
-            records.forEach(record -> passTo(source, record.offset() + 1));
-            return;
         }
-        long from = position(source);
-        long unreadable = core().unreadableRecords();
-        process(source, records.stream().filter(record -> record.key() != null).toList());
-        // The deserializer may fail only for a while, as it does without its registry.
-        if (isTable && core().unreadableRecords() > unreadable && skippedFrom.putIfAbsent(source, from) == null) {
-            LOG.warn(
-                    "The global store {} lacks rows of {} that could not be read. The next start tries them again",
-                    storeOf(source),
-                    source);
-        }
+        records.forEach(record -> passTo(source, record.offset() + 1));
     }
 
     /**
@@ -138,7 +122,11 @@ public final class GlobalStores implements TaskHost {
                 hasCheckpoint = false;
             }
             core().add(source, List.of(record));
-            core().process();
+            if (!core().process() && !app.plan().reprocesses(storeOf(source))) {
+                // The handler has skipped it, but the deserializer may fail only for a while, as it does without its
+                // registry.
+                core().restore(storeOf(source), record);
+            }
             passTo(source, record.offset() + 1);
         }
     }
@@ -151,7 +139,7 @@ public final class GlobalStores implements TaskHost {
     /** Flushes the stores, and notes their positions. */
     public void checkpoint() {
         Map<TopicPartition, Long> durable = new HashMap<>();
-        sources.keySet().forEach(source -> durable.put(source, skippedFrom.getOrDefault(source, position(source))));
+        sources.keySet().forEach(source -> durable.put(source, position(source)));
         core().flushStores(TaskFiles.lastOffsets(durable));
         files.save(core(), sources, durable);
         hasCheckpoint = true;
