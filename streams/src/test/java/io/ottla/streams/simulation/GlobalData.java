@@ -60,6 +60,22 @@ final class GlobalData {
         skipsUnreadable = random.nextBoolean();
         log.create(ROWS, 1);
         log.create(EVENTS, 1);
+        writeHistory();
+    }
+
+    /** Before the first start the table's topic grows, so that its keys move between partitions. */
+    private void writeHistory() {
+        for (int time = 0, end = random.nextInt(300); time < end; time++) {
+            if (random.nextInt(80) == 0 && log.topics.get(ROWS) < MAX_PARTITIONS) {
+                log.addPartition(ROWS);
+            }
+            String key = "moved " + random.nextInt(20);
+            Long value = random.nextInt(4) == 0 ? null : (Long) random.nextLong();
+            keys.add(key);
+            rows.compute(key, (same, old) -> value);
+            byte[] bytes = Serdes.Long().serializer().serialize(ROWS, value);
+            log.append(new ProducerRecord<>(ROWS, null, (long) time, Utils.utf8(key), bytes), null);
+        }
     }
 
     void configure(Map<String, Object> settings) {

@@ -98,17 +98,21 @@ public final class GlobalStores implements TaskHost {
     }
 
     /**
-     * Takes records that were there at the start. A table takes their bytes. As in Kafka Streams, no processor gets those without a key.
+     * Takes records of a store's topic that were there at the start. A table takes their bytes. As in Kafka Streams, no processor gets
+     * those without a key.
      */
-    public void load(TopicPartition source, List<ConsumerRecord<byte[], byte[]>> records) {
-        if (app.plan().reprocesses(storeOf(source))) {
-            process(
-                    source,
-                    records.stream().filter(record -> record.key() != null).toList());
-        } else {
-            core().restore(storeOf(source), records);
+    public void load(String store, List<ConsumerRecord<byte[], byte[]>> records) {
+        boolean isTable = !app.plan().reprocesses(store);
+        if (isTable) {
+            core().restore(store, records);
         }
-        records.forEach(record -> passTo(source, record.offset() + 1));
+        for (ConsumerRecord<byte[], byte[]> record : records) {
+            TopicPartition source = new TopicPartition(record.topic(), record.partition());
+            if (!isTable && record.key() != null) {
+                process(source, List.of(record));
+            }
+            passTo(source, record.offset() + 1);
+        }
     }
 
     /**

@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -43,8 +42,6 @@ final class GlobalThread extends Worker {
     /** How soon a partition is found that was added to a topic. */
     private static final int NEW_PARTITIONS_MS = 5_000;
 
-    private record Load(long end, long records) {}
-
     private final Instance app;
     private final LocalState state;
     private final Supervisor supervisor;
@@ -53,11 +50,11 @@ final class GlobalThread extends Worker {
     private final Interval checkpoints;
     private final Interval lookups;
 
-    /** The partitions that have not reached the end that they had at the start. */
-    private final Map<TopicPartition, Load> loads = new HashMap<>();
-
     private volatile boolean stopping;
     private @Nullable GlobalStores stores;
+
+    /** Null once the stores are loaded. */
+    private @Nullable GlobalLoad load;
 
     /** Whether the files were deleted for a position outside its topic. */
     private boolean reloads;
@@ -123,6 +120,7 @@ final class GlobalThread extends Worker {
     private void closeStores(boolean wipe) {
         GlobalStores open = stores;
         stores = null;
+        load = null;
         if (open != null) {
             open.close();
             if (wipe) {
@@ -194,7 +192,9 @@ final class GlobalThread extends Worker {
             reloads = true;
             closeStores(true);
         }
-        if (stores != null && loads.isEmpty() && !loaded.isDone()) {
+        if (stores != null && load != null && load.isDone()) {
+            load = null;
+            consumer.resume(stores.partitions());
             stores.publish();
             loaded.complete(true);
         }
@@ -209,7 +209,8 @@ final class GlobalThread extends Worker {
         GlobalStores global = new GlobalStores(app, state, sources, topicIds);
         stores = global;
         global.open();
-        loads.clear();
+        GlobalLoad begun = new GlobalLoad(global, consumer, state.listeners());
+        load = begun;
         consumer.assign(sources.keySet());
         ends.forEach((source, end) -> {
             long from = global.position(source);
@@ -222,59 +223,23 @@ final class GlobalThread extends Worker {
             } else {
                 consumer.seek(source, from);
             }
-            loads.put(source, new Load(end, 0));
-            String store = global.storeOf(source);
-            state.listeners().tellRestore(store, to -> to.onRestoreStart(source, store, from, end));
-            finishAtEnd(global, source);
+            begun.add(source, end);
         });
     }
 
     private void poll(GlobalStores global) {
         ConsumerRecords<byte[], byte[]> fetched =
                 consumer.poll(Duration.ofMillis(app.settings().pollMs()));
-        for (TopicPartition source : fetched.partitions()) {
-            List<ConsumerRecord<byte[], byte[]>> records = fetched.records(source);
-            global.process(source, records.subList(load(global, source, records), records.size()));
-        }
-        for (TopicPartition source : List.copyOf(loads.keySet())) {
-            try {
-                // The consumer also passes transaction markers and aborted records.
-                global.passTo(source, consumer.position(source, Duration.ZERO));
-            } catch (TimeoutException unknownYet) {
-                continue;
+        if (load != null) {
+            load.take(fetched);
+        } else {
+            fetched.partitions().forEach(source -> global.process(source, fetched.records(source)));
+            if (lookups.due()) {
+                followNewPartitions(global);
             }
-            finishAtEnd(global, source);
-        }
-        if (lookups.due()) {
-            followNewPartitions(global);
         }
         if (checkpoints.due()) {
             global.checkpoint();
-        }
-    }
-
-    /** Loads those of the records that were there at the start, and returns their number. */
-    private int load(GlobalStores global, TopicPartition source, List<ConsumerRecord<byte[], byte[]>> fetched) {
-        Load load = loads.getOrDefault(source, new Load(0, 0));
-        var old = fetched.stream()
-                .takeWhile(record -> record.offset() < load.end())
-                .toList();
-        if (!old.isEmpty()) {
-            global.load(source, old);
-            loads.put(source, new Load(load.end(), load.records() + old.size()));
-            String store = global.storeOf(source);
-            long last = old.get(old.size() - 1).offset();
-            state.listeners().tellRestore(store, to -> to.onBatchRestored(source, store, last, old.size()));
-        }
-        return old.size();
-    }
-
-    private void finishAtEnd(GlobalStores global, TopicPartition source) {
-        Load load = Objects.requireNonNull(loads.get(source));
-        if (global.position(source) >= load.end()) {
-            loads.remove(source);
-            String store = global.storeOf(source);
-            state.listeners().tellRestore(store, to -> to.onRestoreEnd(source, store, load.records()));
         }
     }
 
