@@ -48,6 +48,7 @@ public final class SessionAggregate extends WindowAggregate {
         if (out.context.drop(end < closeTime, "its window has closed")) {
             return;
         }
+        out.hold.writes(end);
         // Session updates carry no headers, as in Kafka Streams.
         Record<Object, Object> bare = record.withHeaders(new RecordHeaders());
         if (start != end) {

@@ -43,6 +43,10 @@ public final class SlidingAggregate extends WindowAggregate {
             found.forEachRemaining(row -> near.put(row.key, stamped(row.value)));
         }
         ValueAndTimestamp<Object> later = laterRecords(record, near);
+        boolean mayBeReplayed = out.context.task().keepsUncommittedWrites() && out.hold.mayHaveSeen(time);
+        if (mayBeReplayed) {
+            repeatRight(record, near.get(time + 1));
+        }
         if (time < size) {
             addEarly(record, near, later, closeTime);
             return;
@@ -51,12 +55,13 @@ public final class SlidingAggregate extends WindowAggregate {
         addToContaining(record, near.subMap(leftStart, true, time, true).descendingMap(), closeTime);
         var left = near.get(leftStart);
         boolean repeatsTimestamp = left != null && left.timestamp() >= time;
-        if (repeatsTimestamp) {
+        // A kill can leave the left window of a record without the others that it had opened.
+        if (repeatsTimestamp && !mayBeReplayed) {
             return;
         }
         var before = near.lowerEntry(leftStart) == null ? near.floorEntry(leftStart) : near.lowerEntry(leftStart);
         ValueAndTimestamp<Object> previous = before == null ? null : before.getValue();
-        if (previous != null && previous.timestamp() + 1 + size >= time) {
+        if (previous != null && previous.timestamp() < time && previous.timestamp() + 1 + size >= time) {
             openRightOfPrevious(record, previous, near, closeTime);
         }
         if (left == null) {
@@ -118,6 +123,14 @@ public final class SlidingAggregate extends WindowAggregate {
         long start = record.timestamp() + 1;
         if (later != null) {
             put(record, new TimeWindow(start, start + size), later.value(), null, later.timestamp());
+        }
+    }
+
+    /** A record may have opened its right window before a kill, and the update may be lost. No other record need touch that window. */
+    private void repeatRight(Record<Object, Object> record, @Nullable ValueAndTimestamp<Object> row) {
+        long start = record.timestamp() + 1;
+        if (row != null) {
+            put(record, new TimeWindow(start, start + size), row.value(), row.value(), row.timestamp());
         }
     }
 

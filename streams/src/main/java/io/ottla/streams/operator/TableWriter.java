@@ -1,6 +1,7 @@
 package io.ottla.streams.operator;
 
 import io.ottla.streams.store.CachedStore;
+import io.ottla.streams.store.ExpiryHold;
 import io.ottla.streams.store.ValueFormat;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.streams.kstream.Windowed;
@@ -18,6 +19,7 @@ public final class TableWriter {
     final @Nullable StateStore store;
     final ValueFormat format;
     final TableReader rows;
+    final ExpiryHold hold;
     final boolean sendOld;
     private final boolean cached;
 
@@ -28,6 +30,7 @@ public final class TableWriter {
         this.sendOld = sendOld;
         store = name == null ? null : context.api().<StateStore>getStateStore(name);
         format = ValueFormat.of(store);
+        hold = ExpiryHold.on(store);
         rows = store == null ? (key, time) -> null : TableReader.of(store);
         cached = emitsUpdates
                 && store instanceof CachedStore
@@ -39,7 +42,7 @@ public final class TableWriter {
                 ? ((Windowed<?>) key).window().end()
                 : value == null ? time : format.timestampOf(value);
         Change change = new Change(format.valueOf(value), format.valueOf(old), true);
-        context.forward(new Record<>(key, change, Math.max(0, at), flushedHeaders(value)));
+        context.forward(new Record<>(key, change, Math.max(0, hold.timeOfUpdate(at, time)), flushedHeaders(value)));
     }
 
     /** An update from a session store with headers carries the stored ones, as in Kafka. */
@@ -74,7 +77,11 @@ public final class TableWriter {
             long time,
             boolean latest) {
         if (!cached) {
-            context.emit(cause, key, new Change(value, sendOld ? old : null, latest), time);
+            context.emit(
+                    cause,
+                    key,
+                    new Change(value, sendOld ? old : null, latest),
+                    hold.timeOfUpdate(time, cause.timestamp()));
         }
     }
 }

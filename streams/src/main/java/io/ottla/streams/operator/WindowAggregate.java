@@ -35,6 +35,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
     private final long delay;
     private final @Nullable Finals finals;
     private final OperatorTimes.Time clock;
+    private final ExpiryHold hold;
     private long streamTime = -1;
 
     @SuppressWarnings("this-escape") // Finals calls back only once records arrive.
@@ -44,9 +45,21 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
         this.delay = delay;
         store = Objects.requireNonNull(out.store);
         clock = out.context.task().times().of(out.context.node(), store.name());
+        hold = out.hold;
+        hold.resumeAt(clock.ms());
+        out.context.closers().add(hold::stop);
+        keepForReplay();
+        out.context.task().afterCommit().add(this::keepForReplay);
         finals = onClose ? new Finals() : null;
         if (!onClose) {
             out.context.task().progress().remove(store.name());
+        }
+    }
+
+    /** Files outlive a kill, and may by then have received writes that no commit covers. */
+    private void keepForReplay() {
+        if (store.persistent() && out.context.task().keepsUncommittedWrites()) {
+            hold.keepForReplay();
         }
     }
 
@@ -71,6 +84,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
             return;
         }
         streamTime = clock.advance(record.timestamp());
+        hold.advanceTo(streamTime);
         if (finals == null) {
             add(record, streamTime - delay);
         } else {
@@ -106,6 +120,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
 
     /** Stores the aggregate of a time window and announces it. */
     void put(Record<Object, Object> cause, Window window, Object value, @Nullable Object old, long time) {
+        out.hold.writes(time);
         windowStore().put(cause.key(), out.format.wrap(value, time, null), window.start());
         updated(cause, window, value, old, time);
     }
@@ -119,7 +134,6 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
     /** Emits one result for each closed window (KIP-825). The close time of the last search is committed with the offsets. */
     private final class Finals {
         private final OperatorContext context = out.context;
-        private final ExpiryHold hold = ExpiryHold.on(store);
         private final long interval = context.emitInterval("windowed.aggregation");
         private final Sensor emitted = context.nodeMetrics().amounts("window-aggregate-final-emit");
         private final Sensor latency = context.nodeMetrics().spread("window-aggregate-final-emit-latency");
@@ -128,7 +142,6 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
         private long nextEmit;
 
         Finals() {
-            context.closers().add(hold::release);
             context.beforeCommit(this::emitOverdue);
             context.task().afterCommit().add(this::letGo);
         }

@@ -135,6 +135,11 @@ class ByteWindowStore extends ExpiringStore implements WindowStore<Bytes, byte[]
         return windows(null, null, 0, Long.MAX_VALUE, true);
     }
 
+    @Override
+    long windowMs() {
+        return shape.sizeMs();
+    }
+
     /** Stores for final results keep a window 1 ms longer, as in Kafka. */
     @Override
     long extraRetentionMs() {

@@ -35,12 +35,29 @@ abstract class ExpiringStore extends ByteStore {
     public void init(StateStoreContext context, StateStore root) {
         if (context instanceof ByteStoreContext below) {
             hold = below.owner().hold;
-            hold.attach(retentionMs, () -> {
-                long kept = slots.expiryBound(hold.keptFrom());
-                return kept < expiryBound(streamTime) && slots.holdsAny(kept, expiryBound(streamTime));
-            });
+            hold.attach(retentionMs, windowMs(), this::holdsOverdue, this::turnBack);
         }
         super.init(context, root);
+    }
+
+    private boolean holdsOverdue() {
+        long kept = slots.expiryBound(hold.keptFrom());
+        return kept < expiryBound(streamTime) && slots.holdsAny(kept, expiryBound(streamTime));
+    }
+
+    /** Returns the time that the store had. */
+    private long turnBack(long time) {
+        long before = streamTime;
+        if (time < streamTime) {
+            streamTime = time;
+            expiry.reset(Math.min(time, expiry.get()));
+        }
+        return before;
+    }
+
+    /** The size of a window, or 0 for entries that are filed by their end. */
+    long windowMs() {
+        return 0;
     }
 
     @Override
@@ -88,10 +105,10 @@ abstract class ExpiringStore extends ByteStore {
     }
 
     void write(Bytes key, long time, long second, byte @Nullable [] value) {
-        streamTime = Math.max(streamTime, time);
+        streamTime = Math.max(streamTime, hold.limit(time));
         advanceExpiry(ENTRY_OVERHEAD_BYTES + key.get().length + (value == null ? 0 : value.length));
         long bound = Math.min(expiryBound(expiry.get()), slots.expiryBound(hold.keptFrom()));
-        slots.expire(bound);
+        slots.expire(Math.min(bound, slots.expiryBound(hold.undeletedFrom())));
         if (time >= bound) {
             slots.put(new Slot(key, time, second), value);
         } else if (value != null) {

@@ -23,6 +23,11 @@ public final class OperatorTimes {
         private long ms = -1;
         private boolean used;
 
+        /** The stream time. */
+        public long ms() {
+            return ms;
+        }
+
         /** Takes a record's timestamp, and returns the stream time. */
         public long advance(long timestamp) {
             ms = Math.max(ms, timestamp);
@@ -35,9 +40,14 @@ public final class OperatorTimes {
 
     /** The time of a node that writes this store. A version that renames either begins anew. */
     public Time of(String node, String store) {
-        Time time = named(PREFIX + Integer.toHexString((node + " " + store).hashCode()));
+        Time time = named(nameOf(node, store));
         time.used = true;
         return time;
+    }
+
+    /** The name of that time in a commit's progress. */
+    static String nameOf(String node, String store) {
+        return PREFIX + Integer.toHexString((node + " " + store).hashCode());
     }
 
     private Time named(String name) {

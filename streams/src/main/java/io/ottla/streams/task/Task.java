@@ -18,9 +18,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -106,17 +108,20 @@ public final class Task {
     }
 
     /**
-     * Makes a restore keep the windows whose final results these commits do not cover. Under at least once a changelog can
-     * be ahead of the commits by more than the retention.
+     * Makes a restore keep the windows that a replay from these commits adds to, and those whose final results they do not cover.
+     * Under at least once a changelog can be ahead of the commits by more than the retention.
      */
     public void keepWindowsFor(Collection<OffsetAndMetadata> commits) {
-        Map<String, Long> closeTimes = new HashMap<>();
-        commits.forEach(commit -> OffsetMetadata.decode(commit.metadata(), closeTimes));
+        Map<String, Long> progress = new HashMap<>();
+        commits.forEach(commit -> OffsetMetadata.decode(commit.metadata(), progress));
         context.stores.forEach((name, store) -> {
-            Long closeTime = closeTimes.get(name);
-            if (closeTime != null) {
-                ExpiryHold.on(store).keepOpenAt(closeTime);
-            }
+            // The close time of the last search for final results is never ahead of the aggregation's time.
+            Optional<Long> searched = Optional.ofNullable(progress.get(name));
+            ExpiryHold hold = ExpiryHold.on(store);
+            searched.or(() -> context.topology.nodes().stream()
+                            .flatMap(node -> Stream.ofNullable(progress.get(OperatorTimes.nameOf(node.name(), name))))
+                            .max(Comparator.naturalOrder()))
+                    .ifPresentOrElse(hold::keepOpenAt, hold::release);
         });
     }
 
