@@ -27,7 +27,7 @@ public final class SessionAggregate extends WindowAggregate {
     /** Emits final results if {@code onClose} is set, and updates otherwise. */
     @SuppressWarnings("unchecked") // The DSL has built the store for this operator.
     public SessionAggregate(TableWriter out, Fold fold, boolean onClose, SessionWindows windows) {
-        super(out, fold, onClose, windows.gracePeriodMs() + windows.inactivityGap());
+        super(out, fold, onClose, windows.inactivityGap(), windows.gracePeriodMs() + windows.inactivityGap());
         gap = windows.inactivityGap();
         sessions = (SessionStore<Object, Object>) store;
     }

@@ -21,7 +21,7 @@ public final class SlidingAggregate extends WindowAggregate {
 
     /** Emits final results if {@code onClose} is set, and updates otherwise. */
     public SlidingAggregate(TableWriter out, Fold fold, boolean onClose, SlidingWindows windows) {
-        super(out, fold, onClose, windows.gracePeriodMs());
+        super(out, fold, onClose, windows.timeDifferenceMs(), windows.gracePeriodMs());
         size = windows.timeDifferenceMs();
     }
 

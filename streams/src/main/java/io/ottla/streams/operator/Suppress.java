@@ -44,6 +44,8 @@ public record Suppress(
         Sensor count = stored.spread("suppression-buffer-count");
         Sensor size = stored.spread("suppression-buffer-size");
         Sensor emitted = context.nodeMetrics().calls("suppression-emit");
+        // The buffer may have stayed open, while the aggregation starts with an earlier time.
+        buffer.streamTime = -1;
         return record -> {
             buffer.streamTime = Math.max(buffer.streamTime, record.timestamp());
             hold(context, buffer, record, keys, values);

@@ -15,7 +15,7 @@ public final class TimeAggregate extends WindowAggregate {
 
     /** Emits final results if {@code onClose} is set, and updates otherwise. */
     public TimeAggregate(TableWriter out, Fold fold, boolean onClose, Windows<?> windows) {
-        super(out, fold, onClose, windows.gracePeriodMs());
+        super(out, fold, onClose, windows.size(), windows.gracePeriodMs());
         this.windows = windows;
     }
 

@@ -39,12 +39,15 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
     private long streamTime = -1;
 
     @SuppressWarnings("this-escape") // Finals calls back only once records arrive.
-    WindowAggregate(TableWriter out, Fold fold, boolean onClose, long delay) {
+    WindowAggregate(TableWriter out, Fold fold, boolean onClose, long reach, long delay) {
         this.out = out;
         this.fold = fold;
         this.delay = delay;
         store = Objects.requireNonNull(out.store);
-        clock = out.context.task().times().of(out.context.node(), store.name());
+        clock = out.context
+                .task()
+                .times()
+                .of(out.context.node(), new OperatorTimes.Windows(store.name(), reach, delay));
         hold = out.hold;
         hold.resumeAt(clock.ms());
         out.context.closers().add(hold::stop);
@@ -83,7 +86,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
         if (out.context.drop(record.key() == null, "its key is null")) {
             return;
         }
-        streamTime = clock.advance(record.timestamp());
+        streamTime = clock.advance(record.timestamp(), out.context.api().currentSystemTimeMs());
         hold.advanceTo(streamTime);
         if (finals == null) {
             add(record, streamTime - delay);

@@ -113,7 +113,7 @@ public final class Task {
      */
     public void keepWindowsFor(Collection<OffsetAndMetadata> commits) {
         Map<String, Long> progress = new HashMap<>();
-        commits.forEach(commit -> OffsetMetadata.decode(commit.metadata(), progress));
+        commits.forEach(commit -> OperatorTimes.read(commit.metadata(), context.currentSystemTimeMs(), progress));
         context.stores.forEach((name, store) -> {
             // The close time of the last search for final results is never ahead of the aggregation's time.
             Optional<Long> searched = Optional.ofNullable(progress.get(name));
@@ -133,7 +133,7 @@ public final class Task {
 
     /** Continues from a committed offset, by its metadata. */
     public void resume(TopicPartition partition, OffsetAndMetadata commit) {
-        long time = OffsetMetadata.decode(commit.metadata(), context.progress);
+        long time = OperatorTimes.read(commit.metadata(), context.currentSystemTimeMs(), context.progress);
         context.times.takeFrom(context.progress, commit.offset());
         input(partition).partitionTime = time;
         context.streamTime = Math.max(context.streamTime, time);
