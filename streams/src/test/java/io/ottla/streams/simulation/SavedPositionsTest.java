@@ -3,16 +3,25 @@ package io.ottla.streams.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.processor.StateStoreContext;
+import org.apache.kafka.streams.processor.api.Processor;
+import org.apache.kafka.streams.processor.api.Record;
+import org.apache.kafka.streams.state.StoreBuilder;
+import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,6 +128,70 @@ class SavedPositionsTest {
         machine.start(globalTable("rows"));
 
         assertThat(machine.rows("rows")).isEqualTo(Map.of("tea", "3"));
+    }
+
+    /** A custom store whose processor makes a folder for each key. */
+    private static final class KeyFiles implements StateStore {
+        @Override
+        public void init(StateStoreContext context, StateStore root) {
+            context.register(root, (key, value) -> {});
+        }
+
+        @Override
+        public String name() {
+            return "keys";
+        }
+
+        @Override
+        public boolean persistent() {
+            return true;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return true;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    @SuppressWarnings("unchecked") // The proxy builds that store.
+    void aCustomStoreOutlastsTheDeletionOfItsFolderUnderARunningInstance() throws IOException {
+        StoreBuilder<?> model = Stores.keyValueStoreBuilder(
+                        Stores.inMemoryKeyValueStore("keys"), Serdes.String(), Serdes.String())
+                .withLoggingDisabled();
+        var files = (StoreBuilder<StateStore>) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {StoreBuilder.class},
+                (self, method, arguments) -> switch (method.getName()) {
+                    case "build" -> new KeyFiles();
+                    case "equals" -> self == arguments[0];
+                    case "withLoggingDisabled" -> self;
+                    default -> method.invoke(model, arguments);
+                });
+        Path keys = folder.resolve("app/ottla/global/keys");
+        Topology topology = new StreamsBuilder()
+                .addGlobalStore(
+                        files,
+                        "in",
+                        Consumed.with(Serdes.String(), Serdes.String()),
+                        () -> new Processor<String, String, Void, Void>() {
+                            @Override
+                            public void process(Record<String, String> record) {
+                                assertThat(keys.resolve(record.key()).toFile().mkdirs())
+                                        .isTrue();
+                            }
+                        })
+                .build();
+        machine.write("in", "tea", "3");
+        machine.start(topology);
+        Utils.delete(folder.resolve("app").toFile());
+
+        machine.start(topology);
+
+        assertThat(keys.resolve("tea")).exists();
     }
 
     @Test
