@@ -96,8 +96,7 @@ async function bringTopicBack(tab) {
   await row.first().getByRole('button', { name: 'Bring back' }).click();
   await capture(tab, 'kept-topics');
   await tab.page.getByRole('dialog').getByLabel('Name').fill('orders-old');
-  await tab.submit('Dry run');
-  await tab.sees(/topic orders-old: \d+ partitions?/);
+  await tab.submit('Dry run', { text: /topic orders-old: \d+ partitions?/ });
   await tab.submit('Bring back');
   await tab.page.getByRole('heading', { name: 'orders-old' }).waitFor();
 }
