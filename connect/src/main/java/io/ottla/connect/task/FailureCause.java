@@ -34,8 +34,8 @@ public final class FailureCause {
             org.apache.kafka.common.errors.RetriableException.class,
             ApplicationRecoverableException.class);
 
-    /** The SQL states of a lost connection, of a transaction that was rolled back, and of PostgreSQL's lock timeout and shutdown. */
-    private static final List<String> PASSING_STATES = List.of("08", "40", "55P03", "57P");
+    /** The SQL states of a lost connection, of a transaction that was rolled back, and of PostgreSQL's timeouts and shutdown. */
+    private static final List<String> PASSING_STATES = List.of("08", "40", "55P03", "57014", "57P");
 
     private FailureCause() {}
 

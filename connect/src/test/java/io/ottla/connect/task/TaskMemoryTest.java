@@ -134,6 +134,7 @@ class TaskMemoryTest {
         assertThat(Stream.of(
                         new UncheckedIOException(new SocketException("reset")),
                         new SQLException("the server stops", "57P01"),
+                        new SQLException("canceling statement due to statement timeout", "57014"),
                         new TimeoutException("no broker"),
                         new ProducerFencedException("moved")))
                 .allSatisfy(lost ->
