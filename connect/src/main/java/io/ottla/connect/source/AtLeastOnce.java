@@ -24,8 +24,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.errors.AuthenticationException;
-import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
@@ -153,11 +151,8 @@ final class AtLeastOnce implements Delivery {
     }
 
     private void refused(Ticket<Map<String, ?>, Map<String, ?>> ticket, SourceRecord source, Exception error) {
-        // An outage or a refused client is no reason to skip a record. The restarted task sends it again.
-        if (error instanceof org.apache.kafka.common.errors.RetriableException
-                || error instanceof AuthenticationException
-                || error instanceof ClusterAuthorizationException
-                || scope.control().isAbandoned()) {
+        // Any other error would meet the next record too. The restarted task sends this one again.
+        if (!Delivery.blamesRecord(error) || scope.control().isAbandoned()) {
             throw new ConnectException("cannot write a record: " + error, error);
         }
         skip(ticket, source, new RecordFailure(RecordFailure.Stage.KAFKA_PRODUCE, Producer.class, error));

@@ -3,11 +3,23 @@ package io.ottla.connect.source;
 import io.ottla.connect.pipeline.RecordFailure;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a source's records and commits their offsets. Called by the task's thread. */
 interface Delivery {
+    /** Whether the producer's error lies in the record itself, which is too large or invalid. */
+    static boolean blamesRecord(@Nullable Exception error) {
+        return error instanceof RecordTooLargeException
+                || error instanceof RecordBatchTooLargeException
+                || error instanceof InvalidRecordException
+                || error instanceof InvalidTimestampException;
+    }
+
     /** Takes the records of a poll, before the first of them is sent or rejected. There may be none. */
     void polled(List<SourceRecord> records);
 

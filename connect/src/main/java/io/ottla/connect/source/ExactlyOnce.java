@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -168,7 +167,7 @@ final class ExactlyOnce implements Delivery {
         inFlight.sending(record.topic());
         return writer.send(record, (metadata, error) -> {
             inFlight.complete(error == null);
-            if (error instanceof RecordTooLargeException || error instanceof InvalidRecordException) {
+            if (Delivery.blamesRecord(error)) {
                 scope.memory().blame(Culprits.of(source));
             }
             if (error instanceof RecordTooLargeException && failed.isLetter(record)) {

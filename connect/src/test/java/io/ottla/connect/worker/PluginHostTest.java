@@ -29,7 +29,11 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -114,10 +118,27 @@ class PluginHostTest implements ClientFactory, TaskListener {
     @Test
     void refusedClientSkipsNoRecord() {
         config.put("errors.tolerance", "all");
-        for (Exception error :
-                List.of(new SaslAuthenticationException("refused"), new ClusterAuthorizationException("refused"))) {
+        for (Exception error : List.of(
+                new SaslAuthenticationException("refused"),
+                new ClusterAuthorizationException("refused"),
+                new TopicAuthorizationException("refused"),
+                new UnknownServerException("broken"),
+                new KafkaException("closed"))) {
             refusal = Optional.of(error);
             assertThat(run("disabled", "cannot write a record")).isEmpty();
+        }
+    }
+
+    @Test
+    void aRecordThatIsTooLargeOrInvalidIsSkipped() {
+        config.put("errors.tolerance", "all");
+        for (Exception error : List.of(
+                new RecordTooLargeException("large"),
+                new InvalidRecordException("wrong"),
+                new InvalidTimestampException("late"))) {
+            producers.clear();
+            refusal = Optional.of(error);
+            assertThat(run("disabled", "exhausted")).containsExactly("{\"at\":2}");
         }
     }
 
