@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -29,6 +30,8 @@ public final class SourceOffsets implements OffsetStorageReader, AutoCloseable {
     private final OffsetTopic shared;
     private final Optional<OffsetTopic> own;
     private final Duration timeout;
+    private final Map<Map<String, ?>, Map<String, ?>> lastRead = new HashMap<>();
+
     /** Creates the connector's own topic if it needs one. */
     public SourceOffsets(ConnectorDefinition connector, OffsetTopic shared) {
         this.connector = connector.name();
@@ -75,7 +78,20 @@ public final class SourceOffsets implements OffsetStorageReader, AutoCloseable {
         for (OffsetTable table : read()) {
             partitions.forEach(partition -> found.putIfAbsent(partition, table.offset(connector, partition)));
         }
+        synchronized (lastRead) {
+            // The plugin may change the maps that it gets.
+            found.forEach((partition, offset) ->
+                    lastRead.put(partition, offset == null ? offset : new LinkedHashMap<>(offset)));
+        }
         return found;
+    }
+
+    /** Hands over the offsets that the plugin has read since the last call. A partition without one has null. */
+    public void takeRead(BiConsumer<Map<String, ?>, Map<String, ?>> taker) {
+        synchronized (lastRead) {
+            lastRead.forEach(taker);
+            lastRead.clear();
+        }
     }
 
     List<OffsetEntry> all() {

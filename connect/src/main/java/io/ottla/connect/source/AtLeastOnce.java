@@ -11,7 +11,6 @@ import io.ottla.connect.task.PluginTimer;
 import io.ottla.connect.task.TaskMeter.Measure;
 import io.ottla.connect.task.TaskScope;
 import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +55,6 @@ final class AtLeastOnce implements Delivery {
     private final Producer<byte[], byte[]> producer;
     private final ScheduledExecutorService committer;
     private final InFlight inFlight;
-    private final CommittedOffsets committed;
     private long passedAtCommit;
 
     AtLeastOnce(SourceCallbacks task, SourceOffsets offsets, FailedRecords failed, RecordWriter writer) {
@@ -67,7 +65,6 @@ final class AtLeastOnce implements Delivery {
         this.writer = writer;
         producer = writer.producer();
         inFlight = new InFlight(scope);
-        committed = new CommittedOffsets(scope.memory());
         committer = Executors.newSingleThreadScheduledExecutor(work -> {
             Thread thread = new Thread(work, "connect-commit-" + task.scope().spec());
             thread.setDaemon(true);
@@ -94,15 +91,7 @@ final class AtLeastOnce implements Delivery {
     @Override
     public void polled(List<SourceRecord> records) {
         synchronized (progress) {
-            for (SourceRecord source : records) {
-                // A plugin may change one map for all its records.
-                Map<String, ?> offset = source.sourceOffset();
-                unsent.add(progress.submit(
-                        source.sourcePartition(), offset == null ? offset : new LinkedHashMap<>(offset)));
-            }
-            if (records.isEmpty()) {
-                progress.rest();
-            }
+            unsent.addAll(Delivery.submit(records, offsets, progress));
         }
     }
 
@@ -198,11 +187,6 @@ final class AtLeastOnce implements Delivery {
         // Half of the time is left for the commit and the plugin's stop.
         producer.close(scope.worker().commitTimeout().dividedBy(2));
         commit();
-        if (!clean) {
-            synchronized (progress) {
-                committed.failedBefore(progress.unwritten());
-            }
-        }
     }
 
     private synchronized void commit() {
@@ -221,7 +205,6 @@ final class AtLeastOnce implements Delivery {
         }
         try {
             offsets.write(ready);
-            committed.committed(ready);
             scope.meter().committed(began, null);
             if (overdue.isPresent()) {
                 // Other source partitions may flow, and would hide this one.

@@ -1,7 +1,13 @@
 package io.ottla.connect.source;
 
+import io.ottla.connect.offsets.SourceOffsets;
+import io.ottla.connect.offsets.state.SourceProgress;
+import io.ottla.connect.offsets.state.SourceProgress.Ticket;
 import io.ottla.connect.pipeline.RecordFailure;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.InvalidTimestampException;
@@ -18,6 +24,25 @@ interface Delivery {
                 || error instanceof RecordBatchTooLargeException
                 || error instanceof InvalidRecordException
                 || error instanceof InvalidTimestampException;
+    }
+
+    /** Adds the records of a poll to the progress, and returns their tickets. An empty poll ends all shared offsets. */
+    static List<Ticket<Map<String, ?>, Map<String, ?>>> submit(
+            List<SourceRecord> records,
+            SourceOffsets offsets,
+            SourceProgress<Map<String, ?>, Map<String, ?>> progress) {
+        offsets.takeRead(progress::startAt);
+        List<Ticket<Map<String, ?>, Map<String, ?>>> tickets = new ArrayList<>(records.size());
+        for (SourceRecord source : records) {
+            // A plugin may change one map for all its records.
+            Map<String, ?> offset = source.sourceOffset();
+            tickets.add(
+                    progress.submit(source.sourcePartition(), offset == null ? offset : new LinkedHashMap<>(offset)));
+        }
+        if (records.isEmpty()) {
+            progress.rest();
+        }
+        return tickets;
     }
 
     /** Takes the records of a poll, before the first of them is sent or rejected. There may be none. */

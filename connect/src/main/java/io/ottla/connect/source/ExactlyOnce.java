@@ -2,6 +2,8 @@ package io.ottla.connect.source;
 
 import io.ottla.connect.definition.BrokerCalls;
 import io.ottla.connect.offsets.SourceOffsets;
+import io.ottla.connect.offsets.state.SourceProgress;
+import io.ottla.connect.offsets.state.SourceProgress.Ticket;
 import io.ottla.connect.pipeline.Culprits;
 import io.ottla.connect.pipeline.FailedRecords;
 import io.ottla.connect.pipeline.RecordFailure;
@@ -11,14 +13,13 @@ import io.ottla.connect.task.PluginTimer;
 import io.ottla.connect.task.RunControl;
 import io.ottla.connect.task.TaskMeter.Measure;
 import io.ottla.connect.task.TaskScope;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -30,12 +31,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes records, dead letters and offsets in one transaction (KIP-618). */
+/**
+ * Writes records, dead letters and offsets in one transaction (KIP-618). A second thread writes the {@link HeldRecords} that have waited
+ * too long, because a plugin may wait in {@code poll}.
+ */
 final class ExactlyOnce implements Delivery {
     private static final Logger log = LoggerFactory.getLogger(ExactlyOnce.class);
     /** An interval ends early at this size, because its records are kept for {@code commitRecord}. */
     private static final int MAX_INTERVAL_RECORDS = 100_000;
 
+    /** What a record counts for while it is held, if nothing is written for it. */
+    private static final long DROPPED_RECORD_BYTES = 1_000;
+
+    private static final long MAX_HOLD_MS = 5_000;
+    private static final long CHECK_HOLD_MS = 200;
+
+    private final SourceProgress<Map<String, ?>, Map<String, ?>> progress = new SourceProgress<>();
+    private final HeldRecords held = new HeldRecords(progress);
     private final List<Sent> open = new ArrayList<>();
     private final TaskScope scope;
     private final SourceCallbacks task;
@@ -47,14 +59,18 @@ final class ExactlyOnce implements Delivery {
     private final InFlight inFlight;
     private final boolean taskDecides;
     private final long intervalMs;
-    private final CommittedOffsets committed;
+    private final ScheduledExecutorService watcher;
 
-    /** The polled records that are not sent yet. */
-    private final Queue<SourceRecord> unsent = new ArrayDeque<>();
+    /** From the watcher; the task's thread throws it. */
+    private @Nullable Throwable failure;
 
+    private long pausedMs = Long.MIN_VALUE;
     private long committedMs = PluginTimer.nowMs();
 
-    private record Sent(SourceRecord source, @Nullable Future<RecordMetadata> result) {}
+    private record Sent(
+            Ticket<Map<String, ?>, Map<String, ?>> ticket,
+            SourceRecord source,
+            @Nullable Future<RecordMetadata> result) {}
 
     ExactlyOnce(
             SourceCallbacks task,
@@ -69,11 +85,16 @@ final class ExactlyOnce implements Delivery {
         this.writer = writer;
         producer = writer.producer();
         inFlight = new InFlight(scope);
-        committed = new CommittedOffsets(scope.memory());
         this.requests = requests;
         taskDecides = scope.connector().is("transaction.boundary", "connector");
         intervalMs = intervalMs(scope);
         scope.pulse().commitsEvery(taskDecides ? scope.worker().commitIntervalMs() : intervalMs);
+        watcher = Executors.newSingleThreadScheduledExecutor(work -> {
+            Thread thread = new Thread(work, "connect-commit-" + task.scope().spec());
+            thread.setDaemon(true);
+            return thread;
+        });
+        watcher.scheduleWithFixedDelay(this::writeOverdue, CHECK_HOLD_MS, CHECK_HOLD_MS, TimeUnit.MILLISECONDS);
     }
 
     static long intervalMs(TaskScope scope) {
@@ -85,33 +106,90 @@ final class ExactlyOnce implements Delivery {
     }
 
     @Override
-    public void polled(List<SourceRecord> records) {
-        unsent.addAll(records);
+    public synchronized void polled(List<SourceRecord> records) {
+        throwFailure();
+        var tickets = Delivery.submit(records, offsets, progress);
+        if (taskDecides) {
+            // The task ends its transactions where it can go on.
+            progress.rest();
+            tickets.forEach(progress::split);
+        }
+        held.polled(tickets);
+        if (open.isEmpty()) {
+            // This poll may have ended a shared offset, or shown that a committed one has further records.
+            Map<Map<String, ?>, Map<String, ?>> changed = progress.take();
+            if (!changed.isEmpty()) {
+                scope.requireLease();
+                producer.beginTransaction();
+                commitTransaction(changed);
+            }
+        }
     }
 
     @Override
-    public void send(SourceRecord source, @Nullable ProducerRecord<byte[], byte[]> record) {
-        begin();
-        open.add(new Sent(source, record == null ? null : write(source, record)));
-        unsent.remove();
-        obey(requests.after(source));
+    public synchronized void send(SourceRecord source, @Nullable ProducerRecord<byte[], byte[]> record) {
+        hold(source, record, false);
     }
 
     @Override
-    public void reject(SourceRecord source, RecordFailure failure) {
+    public synchronized void reject(SourceRecord source, RecordFailure failure) {
         var letter = failed.report(source, failure);
         if (!failed.tolerates()) {
             throw FailedRecords.intolerable(failure);
         }
-        begin();
-        open.add(new Sent(source, null));
-        unsent.remove();
-        letter.ifPresent(record -> write(source, fits(record) ? record : failed.withoutData(source, failure)));
-        obey(requests.after(source));
+        hold(
+                source,
+                letter.map(record -> fits(record) ? record : failed.withoutData(source, failure))
+                        .orElse(null),
+                true);
+    }
+
+    private void hold(SourceRecord source, @Nullable ProducerRecord<byte[], byte[]> record, boolean isLetter) {
+        throwFailure();
+        held.add(
+                ticket -> {
+                    begin();
+                    Future<RecordMetadata> result = record == null ? null : write(source, record);
+                    open.add(new Sent(ticket, source, isLetter ? null : result));
+                    obey(requests.after(source));
+                },
+                record == null ? DROPPED_RECORD_BYTES : RecordWriter.size(record),
+                PluginTimer.nowMs());
+    }
+
+    /** A pause does not count as waiting, because the plugin is not asked for the rest of its records. */
+    private synchronized void writeOverdue() {
+        long limitMs = PluginTimer.nowMs()
+                - Math.min(MAX_HOLD_MS, scope.worker().commitTimeout().toMillis());
+        if (watcher.isShutdown() || scope.control().isPaused() || pausedMs > limitMs || !held.waitsSince(limitMs)) {
+            return;
+        }
+        try {
+            scope.requireLease();
+            held.writeAll();
+            commitOpen();
+            confirm();
+        } catch (RuntimeException | Error e) {
+            failure = e;
+            watcher.shutdown();
+        }
+    }
+
+    private void throwFailure() {
+        if (failure instanceof Error fatal) {
+            throw fatal;
+        } else if (failure instanceof RuntimeException unchecked) {
+            throw unchecked;
+        }
     }
 
     @Override
-    public void endBatch() {
+    public synchronized void endBatch() {
+        throwFailure();
+        if (scope.control().isPaused()) {
+            pausedMs = PluginTimer.nowMs();
+        }
+        held.writeWholeGroups();
         long elapsed = PluginTimer.nowMs() - committedMs;
         if (taskDecides) {
             obey(requests.afterBatch());
@@ -134,17 +212,12 @@ final class ExactlyOnce implements Delivery {
     }
 
     @Override
-    public void finish(boolean clean) {
+    public synchronized void finish(boolean clean) {
+        watcher.shutdown();
         if (scope.control().isAbandoned()) {
             return;
         }
-        if (!clean) {
-            Map<Map<String, ?>, Map<String, ?>> unwritten = new HashMap<>();
-            Stream.concat(open.stream().map(Sent::source), unsent.stream())
-                    .forEach(source -> unwritten.putIfAbsent(source.sourcePartition(), source.sourceOffset()));
-            committed.failedBefore(unwritten);
-        }
-        if (clean && !taskDecides) {
+        if (clean && failure == null && !taskDecides) {
             commit();
             return;
         }
@@ -189,37 +262,44 @@ final class ExactlyOnce implements Delivery {
                 && !open.isEmpty()) { // The task discards these records. Their offsets are committed, so that they are
             // not read again.
             producer.abortTransaction();
-            open.replaceAll(sent -> new Sent(sent.source(), null));
+            open.replaceAll(sent -> new Sent(sent.ticket(), sent.source(), null));
             producer.beginTransaction();
             commit();
         }
     }
 
     private void commit() {
+        commitOpen();
+        scope.timer().run("commit", this::confirm);
+    }
+
+    private void commitOpen() {
         if (scope.control().isAbandoned()) {
             throw new RunControl.Stopped();
         }
         committedMs = PluginTimer.nowMs();
         if (!open.isEmpty()) {
-            Map<Map<String, ?>, Map<String, ?>> latest = new HashMap<>();
-            open.forEach(sent ->
-                    latest.put(sent.source().sourcePartition(), sent.source().sourceOffset()));
-            try {
-                offsets.commitTransaction(latest, producer);
-                committed.committed(latest);
-            } catch (KafkaException e) {
-                scope.meter().committed(committedMs, e);
-                throw new ConnectException(
-                        "cannot commit the transaction: " + e
-                                + "; if it timed out, raise producer.override.transaction.timeout.ms",
-                        e);
-            }
-            scope.meter().committed(committedMs, null);
-            scope.pulse().commitStep();
+            // A commit that fails ends the run, and its progress with it.
+            open.forEach(sent -> progress.acknowledge(sent.ticket()));
+            commitTransaction(progress.take());
             scope.memory().sent();
             scope.meter().add(Measure.TRANSACTION_SIZE, open.size());
         }
-        scope.timer().run("commit", this::confirm);
+    }
+
+    private void commitTransaction(Map<Map<String, ?>, Map<String, ?>> reached) {
+        long began = PluginTimer.nowMs();
+        try {
+            offsets.commitTransaction(reached, producer);
+        } catch (KafkaException e) {
+            scope.meter().committed(began, e);
+            throw new ConnectException(
+                    "cannot commit the transaction: " + e
+                            + "; if it timed out, raise producer.override.transaction.timeout.ms",
+                    e);
+        }
+        scope.meter().committed(began, null);
+        scope.pulse().commitStep();
     }
 
     private void confirm() {

@@ -40,6 +40,9 @@ public final class SourceLoop {
     private final SourceOffsets offsets;
     private final SourceTask task;
 
+    /** The plugin has asked for a retry since its last record. Its empty polls then do not show that it has nothing more. */
+    private boolean recovering;
+
     private record Context(
             TaskScope scope,
             OffsetStorageReader offsetStorageReader,
@@ -132,7 +135,10 @@ public final class SourceLoop {
     }
 
     private void pass(List<SourceRecord> polled, Delivery delivery) {
-        delivery.polled(polled);
+        recovering &= polled.isEmpty();
+        if (!recovering) {
+            delivery.polled(polled);
+        }
         scope.requireLease();
         scope.timer().run(PluginTimer.SEND, () -> send(polled, delivery));
         if (delivery.isSettled() && scope.mayRest()) {
@@ -162,6 +168,7 @@ public final class SourceLoop {
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             scope.meter().error(e);
             scope.distrustRest();
+            recovering = true;
             control.await(100);
             return Optional.empty();
         }

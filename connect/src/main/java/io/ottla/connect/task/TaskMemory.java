@@ -18,7 +18,6 @@ public final class TaskMemory {
     private FailedRuns runs;
     private @Nullable Culprit culprit;
     private @Nullable Culprit suspect;
-    private @Nullable String forbidden;
     private volatile boolean sent;
     private volatile @Nullable Writing writing;
     private long writingSinceMs;
@@ -63,11 +62,6 @@ public final class TaskMemory {
         }
     }
 
-    /** The run is about to fail, and a restart would lose records for this reason. */
-    public synchronized void forbidRestart(String reason) {
-        forbidden = reason;
-    }
-
     /** The run has written something that an earlier run may have written too. */
     public void wrote() {
         if (!wrote) {
@@ -85,7 +79,7 @@ public final class TaskMemory {
     }
 
     /** Debezium's connectors mark the offsets of a snapshot in this way. */
-    public static boolean isInSnapshot(@Nullable Map<String, ?> offset) {
+    private static boolean isInSnapshot(@Nullable Map<String, ?> offset) {
         Object mark = offset == null ? null : offset.get("snapshot");
         return mark != null && !mark.toString().equalsIgnoreCase("false");
     }
@@ -151,10 +145,7 @@ public final class TaskMemory {
         } else if (cause.isPresent() && suspect == null) {
             runs = FailedRuns.NONE;
         }
-        Failure failure = new Failure(
-                Optional.ofNullable(culprit).map(Culprit::text),
-                Optional.ofNullable(forbidden).or(this::verdict));
-        forbidden = null;
+        Failure failure = new Failure(Optional.ofNullable(culprit).map(Culprit::text), verdict());
         culprit = null;
         wrote = false;
         sent = false;

@@ -4,39 +4,45 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offsets that a source may commit: in each partition, that of the last record before the first unacknowledged one. Several records
- * may share an offset, and a source goes on behind all of them. So such an offset waits for the last of them (safety rule P6).
- * Not thread-safe.
+ * The offsets that a source may commit: in each partition, that of the last group before the first unacknowledged record. A group is the
+ * records in a row that have one offset, and a restarted source goes on behind all of them (safety rule P6).
+ *
+ * <p>Only another offset or a {@link #rest} ends a group. A partition that has never had a group of two records is expected to have none,
+ * so its last offset does not wait. If a further record then has that offset, the one before it is committed again. Not thread-safe.
  */
 public final class SourceProgress<P, O> {
+    /** Of the partitions with nothing to commit, those beyond this number are forgotten, the oldest first. */
+    private static final int MAX_IDLE_PARTITIONS = 10_000;
+
     private final Map<P, Lane<P, O>> lanes = new HashMap<>();
+    private final Map<P, Lane<P, O>> idle = new LinkedHashMap<>();
     private final Map<P, O> restored = new HashMap<>();
     private int size;
     private long submitted;
 
-    /** The records before this number were followed by a pause of the source. */
+    /** The groups before this record have ended. */
     private long rested;
 
-    private long submittedAtTake;
     private Optional<Ticket<P, O>> oldest = Optional.empty();
 
     /** Stands for one submitted record. */
     public static final class Ticket<P, O> {
         private final P partition;
-        private final O offset;
+        private final Group<O> group;
         private final Lane<P, O> lane;
         private final long number;
         private boolean acknowledged;
 
-        private Ticket(P partition, O offset, Lane<P, O> lane, long number) {
+        private Ticket(P partition, Group<O> group, Lane<P, O> lane, long number) {
             this.partition = partition;
-            this.offset = offset;
+            this.group = group;
             this.lane = lane;
             this.number = number;
         }
@@ -47,42 +53,125 @@ public final class SourceProgress<P, O> {
         }
     }
 
+    private static final class Group<O> {
+        final O offset;
+        long lastNumber = -1;
+        boolean isSplit;
+
+        Group(O offset) {
+            this.offset = offset;
+        }
+
+        /** No source can go on behind an offset without values. */
+        boolean hasPosition() {
+            return offset instanceof Map<?, ?> map ? map.values().stream().anyMatch(Objects::nonNull) : offset != null;
+        }
+    }
+
     /** One source partition. */
     private static final class Lane<P, O> {
         final Deque<Ticket<P, O>> pending = new ArrayDeque<>();
 
-        /** The last record before the pending ones, and the last before that with another offset; null once taken. */
+        /** The group of the last submitted record. */
         @Nullable
-        Ticket<P, O> last;
+        Group<O> newest;
 
+        /** The group of the last record before the pending ones. */
         @Nullable
-        Ticket<P, O> earlier;
+        Group<O> last;
 
-        boolean lastIsShared;
+        /** The group before {@link #last}. */
+        @Nullable
+        Group<O> earlier;
 
-        void pass(Ticket<P, O> next) {
-            lastIsShared = last != null && Objects.equals(last.offset, next.offset);
-            earlier = last == null || lastIsShared ? earlier : last;
-            last = next;
+        /** The group whose offset is committed. */
+        @Nullable
+        Group<O> taken;
+
+        boolean sharesOffsets;
+
+        void pass(Group<O> group) {
+            if (!group.equals(last)) {
+                earlier = last;
+                last = group;
+            }
         }
 
-        boolean isAwaited(Ticket<P, O> done) {
-            return pending.stream().anyMatch(ticket -> Objects.equals(ticket.offset, done.offset));
+        boolean isAwaited(Group<O> done) {
+            return pending.stream().anyMatch(ticket -> Objects.equals(ticket.group.offset, done.offset));
+        }
+    }
+
+    /** Notes the stored offset of a partition. It is ignored once the partition is known. */
+    public void startAt(P partition, O offset) {
+        if (!lanes.containsKey(partition) && !idle.containsKey(partition)) {
+            Lane<P, O> lane = new Lane<>();
+            lane.last = new Group<>(offset);
+            lane.taken = lane.last;
+            putAside(partition, lane);
+        }
+    }
+
+    private void putAside(P partition, Lane<P, O> lane) {
+        idle.put(partition, lane);
+        if (idle.size() > MAX_IDLE_PARTITIONS) {
+            idle.remove(idle.keySet().iterator().next());
         }
     }
 
     /** Adds a record, in the order of the source. Add all records of a poll before the first of them is sent. */
     public Ticket<P, O> submit(P partition, O offset) {
-        Ticket<P, O> ticket =
-                new Ticket<>(partition, offset, lanes.computeIfAbsent(partition, unused -> new Lane<>()), submitted++);
-        ticket.lane.pending.add(ticket);
+        Lane<P, O> lane =
+                lanes.computeIfAbsent(partition, key -> Objects.requireNonNullElseGet(idle.remove(key), Lane::new));
+        Group<O> group = lane.newest;
+        if (group != null && Objects.equals(group.offset, offset) && mayGrow(group)) {
+            lane.sharesOffsets = true;
+        } else {
+            group = new Group<>(offset);
+            lane.newest = group;
+        }
+        group.lastNumber = submitted;
+        Ticket<P, O> ticket = new Ticket<>(partition, group, lane, submitted++);
+        lane.pending.add(ticket);
         size++;
         return ticket;
     }
 
-    /** The source had nothing to give, so it has no further record with the offsets so far. */
+    private boolean mayGrow(Group<O> group) {
+        return group.lastNumber >= rested && group.hasPosition();
+    }
+
+    /** Whether the next poll may bring further records of the group. */
+    private boolean isOpen(Lane<P, O> lane, Group<O> group) {
+        return lane.sharesOffsets && group.equals(lane.newest) && mayGrow(group);
+    }
+
+    /** The source has said that it has no further record with the offsets so far. */
     public void rest() {
         rested = submitted;
+    }
+
+    /** How many of these records, from the first on, a transaction can have without ending inside a group. */
+    public int countWholeGroups(Iterable<Ticket<P, O>> unwritten) {
+        int whole = 0;
+        int seen = 0;
+        long needed = -1;
+        for (Ticket<P, O> ticket : unwritten) {
+            if (!ticket.group.isSplit) {
+                if (isOpen(ticket.lane, ticket.group)) {
+                    break;
+                }
+                needed = Math.max(needed, ticket.group.lastNumber);
+            }
+            seen++;
+            whole = ticket.number >= needed ? seen : whole;
+        }
+        return whole;
+    }
+
+    /** Lets transactions end inside the record's group. Its offset still waits for its end. */
+    public void split(Ticket<P, O> ticket) {
+        ticket.group.isSplit = true;
     }
 
     /** Marks a record as written or skipped, in any order. */
@@ -90,35 +179,36 @@ public final class SourceProgress<P, O> {
         ticket.acknowledged = true;
         Deque<Ticket<P, O>> queue = ticket.lane.pending;
         while (!queue.isEmpty() && queue.getFirst().acknowledged) {
-            ticket.lane.pass(queue.removeFirst());
+            ticket.lane.pass(queue.removeFirst().group);
             size--;
         }
     }
 
-    /**
-     * Removes and returns the offsets to commit. A shared offset may have further records in the next poll. It is taken when another
-     * offset has followed, when the source has rested, or when its partition has had no record since the last call.
-     */
+    /** Returns the offsets to commit, which have changed since the last call. */
     public Map<P, O> take() {
         Map<P, O> taken = new HashMap<>(restored);
         restored.clear();
-        long quiet = Math.max(rested, submittedAtTake);
-        lanes.forEach((partition, lane) -> {
-            Ticket<P, O> last = lane.last;
-            if (last != null
-                    && !lane.isAwaited(last)
-                    && (!lane.lastIsShared || !lane.pending.isEmpty() || last.number < quiet)) {
-                taken.put(partition, last.offset);
-                lane.last = null;
-                lane.earlier = null;
-            } else if (lane.earlier != null && !lane.isAwaited(lane.earlier)) {
-                taken.put(partition, lane.earlier.offset);
-                lane.earlier = null;
+        for (var entries = lanes.entrySet().iterator(); entries.hasNext(); ) {
+            var entry = entries.next();
+            Lane<P, O> lane = entry.getValue();
+            Group<O> done = lastWritten(lane);
+            if (done != null && !done.equals(lane.taken) && !lane.isAwaited(done)) {
+                taken.put(entry.getKey(), done.offset);
+                lane.taken = done;
             }
-        });
-        lanes.values().removeIf(lane -> lane.last == null && lane.pending.isEmpty());
-        submittedAtTake = submitted;
+            if (lane.pending.isEmpty() && Objects.equals(lane.last, lane.taken)) {
+                putAside(entry.getKey(), lane);
+                entries.remove();
+            }
+        }
         return taken;
+    }
+
+    /** The last group that has ended and is acknowledged. */
+    private @Nullable Group<O> lastWritten(Lane<P, O> lane) {
+        Group<O> last = lane.last;
+        Ticket<P, O> next = lane.pending.peekFirst();
+        return last == null || isOpen(lane, last) || (next != null && next.group.equals(last)) ? lane.earlier : last;
     }
 
     /** The oldest unacknowledged record, if it already was that at the last call. */
@@ -133,14 +223,6 @@ public final class SourceProgress<P, O> {
     /** Takes back the offsets of a failed commit. Newer ones replace them. */
     public void restore(Map<P, O> taken) {
         restored.putAll(taken);
-    }
-
-    /** For each partition with an unwritten record, the offset of the first. */
-    public Map<P, O> unwritten() {
-        Map<P, O> first = new HashMap<>();
-        lanes.forEach((partition, lane) ->
-                lane.pending.stream().limit(1).forEach(ticket -> first.put(partition, ticket.offset)));
-        return first;
     }
 
     /** The number of records that are not acknowledged, or wait behind such a one. */

@@ -54,16 +54,73 @@ class SharedOffsetsTest {
         assertThat(progress.take()).isEmpty();
         progress.submit("db", 3);
         assertThat(progress.take()).isEqualTo(Map.of("db", 2));
-        assertThat(progress.unwritten()).isEqualTo(Map.of("db", 3));
     }
 
     @Test
-    void aPluginThatWaitsInItsPollGetsItsSharedOffsetCommittedOneIntervalLater() {
+    void aSharedOffsetOutlastsAPauseOfAnyLength() {
         write(1, 2);
 
         assertThat(progress.take()).isEmpty();
+        assertThat(progress.take()).isEmpty();
+        progress.rest();
         assertThat(progress.take()).isEqualTo(Map.of("db", 1));
         assertThat(progress.take()).isEmpty();
+    }
+
+    @Test
+    void noCommitCoversARecordOfALaterPollInAnyPartition() {
+        for (int seed = 0; seed < 500; seed++) {
+            Random random = new Random(seed);
+            SourceProgress<Integer, Integer> source = new SourceProgress<>();
+            Map<Integer, Integer> offsets = new HashMap<>(Map.of(0, 1, 1, 1));
+            Map<Integer, Integer> stored = new HashMap<>();
+            // Each partition begins with two records of one offset.
+            List.of(0, 0, 1, 1).forEach(partition -> source.acknowledge(source.submit(partition, 1)));
+            for (int poll = 0; poll < 200; poll++) {
+                int partition = random.nextInt(2);
+                int offset = offsets.merge(partition, random.nextInt(4) == 0 ? 1 : 0, Integer::sum);
+                assertThat(offset).as("seed %d", seed).isGreaterThan(stored.getOrDefault(partition, 0));
+                source.acknowledge(source.submit(partition, offset));
+                for (int commits = random.nextInt(3); commits > 0; commits--) {
+                    stored.putAll(source.take());
+                }
+            }
+            source.rest();
+            stored.putAll(source.take());
+            assertThat(stored).as("seed %d", seed).isEqualTo(offsets);
+        }
+    }
+
+    @Test
+    void anOffsetThatTurnsOutToBeSharedIsTakenBackUntilItsLastRecord() {
+        progress.startAt("db", 0);
+        write(1, 1);
+        assertThat(progress.take()).isEqualTo(Map.of("db", 1));
+
+        var second = progress.submit("db", 1);
+        assertThat(progress.take()).isEqualTo(Map.of("db", 0));
+
+        progress.acknowledge(second);
+        progress.rest();
+        assertThat(progress.take()).isEqualTo(Map.of("db", 1));
+    }
+
+    @Test
+    void aTransactionEndsInsideNoGroupOfAnyPartitionUnlessThatIsSplit() {
+        var tickets = List.of(
+                progress.submit("a", 1),
+                progress.submit("b", 1),
+                progress.submit("c", 1),
+                progress.submit("b", 1),
+                progress.submit("c", 1),
+                progress.submit("b", 2));
+        assertThat(progress.countWholeGroups(tickets)).isEqualTo(1);
+
+        progress.split(tickets.get(2));
+        assertThat(progress.countWholeGroups(tickets)).isEqualTo(5);
+
+        progress.rest();
+        assertThat(progress.countWholeGroups(tickets)).isEqualTo(6);
     }
 
     private void write(int offset, int records) {
