@@ -39,6 +39,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     private final SinkProgress<TopicPartition> progress = new SinkProgress<>();
     private final Rewinds<TopicPartition> rewinds = new Rewinds<>();
     private final SinkBatch batch;
+    private final boolean hasPreCommit;
     private final boolean buffers;
     private final boolean commitsItself;
     private final TaskScope scope;
@@ -52,7 +53,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     private boolean joined;
     private boolean member;
     private boolean hasFlushed;
-    /** A task that has failed may have dropped records that it had buffered, so its flush proves nothing. */
+    /** A task that has failed may have dropped records that it had buffered, so only the offsets that it tracks itself count. */
     private boolean taskFailed;
 
     SinkPartitions(
@@ -62,16 +63,17 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         this.context = context;
         this.errors = errors;
         this.consumer = consumer;
-        buffers = mayBuffer(task);
+        hasPreCommit = overrides(task, "preCommit");
+        // A task with neither method has written whatever put has accepted.
+        buffers = hasPreCommit || overrides(task, "flush");
         commitsItself = scope.connector().ownCommitsMs().isPresent();
         batch = new SinkBatch(scope.memory().suspect(), buffers);
     }
 
-    /** A task with neither its own flush nor its own preCommit has written whatever put has accepted. */
-    private static boolean mayBuffer(SinkTask task) {
+    /** Whether the task has its own method of this name, or may have. */
+    private static boolean overrides(SinkTask task, String method) {
         try {
-            return task.getClass().getMethod("flush", Map.class).getDeclaringClass() != SinkTask.class
-                    || task.getClass().getMethod("preCommit", Map.class).getDeclaringClass() != SinkTask.class;
+            return task.getClass().getMethod(method, Map.class).getDeclaringClass() != SinkTask.class;
         } catch (NoSuchMethodException | LinkageError unknown) {
             return true;
         }
@@ -160,14 +162,16 @@ final class SinkPartitions implements ConsumerRebalanceListener {
 
     /** Commits what the task has flushed. If the flush fails, all partitions are rewound. */
     void commit(Set<TopicPartition> partitions, boolean closing) {
-        if (taskFailed || partitions.isEmpty() || !scope.awaitLease()) {
+        if ((taskFailed && !hasPreCommit) || partitions.isEmpty() || !scope.awaitLease()) {
             return;
         }
         long began = PluginTimer.nowMs();
         applySeeks();
         errors.flush();
         Map<TopicPartition, OffsetAndMetadata> offered = new HashMap<>();
-        progress.delivered().forEach((partition, offset) -> offered.put(partition, new OffsetAndMetadata(offset)));
+        // A failed task that only returns what it is offered must commit nothing new.
+        (taskFailed ? progress.flushed() : progress.delivered())
+                .forEach((partition, offset) -> offered.put(partition, new OffsetAndMetadata(offset)));
         offered.keySet().retainAll(partitions);
         Map<TopicPartition, OffsetAndMetadata> flushed = new HashMap<>();
         try {
@@ -198,7 +202,9 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         flushed.entrySet()
                 .removeIf(entry -> entry.getValue() == null
                         || !progress.flush(entry.getKey(), entry.getValue().offset()));
-        if (!flushed.isEmpty() && !scope.control().isAbandoned()) {
+        if (!flushed.isEmpty()
+                && !(taskFailed && hasNothingNew(flushed))
+                && !scope.control().isAbandoned()) {
             write(flushed, closing, began);
         }
     }

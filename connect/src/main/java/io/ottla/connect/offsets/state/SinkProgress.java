@@ -61,6 +61,12 @@ public final class SinkProgress<P> {
     public Map<P, Long> delivered() {
         return new HashMap<>(delivered);
     }
+
+    /** The offset to rewind to in each assigned partition. */
+    public Map<P, Long> flushed() {
+        return new HashMap<>(flushed);
+    }
+
     /** The task reports an offset as flushed. It may be committed unless it is ahead of delivery or not assigned. */
     public boolean flush(P partition, long offset) {
         boolean valid = offset <= delivered.getOrDefault(partition, -1L);
