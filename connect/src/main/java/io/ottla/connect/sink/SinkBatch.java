@@ -83,9 +83,12 @@ final class SinkBatch {
         return suspected && !records.isEmpty();
     }
 
-    /** Whether a put that has just returned shows that suspected records get written. One that buffers shows that only in the next call. */
-    boolean provesWriting() {
-        return isSuspected() && (!buffers || hasAcceptedSuspect);
+    /**
+     * Whether a put that has just returned shows that suspected records get written. One that buffers shows that only in the next call,
+     * and only if it has stored something in this run: a buffer fills during an outage too.
+     */
+    boolean provesWriting(SinkProgress<TopicPartition> progress) {
+        return isSuspected() && (!buffers || (hasAcceptedSuspect && progress.hasStored()));
     }
 
     /**

@@ -111,7 +111,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         errors.check();
         scope.meter().add(TaskMeter.Measure.BATCH_MS, PluginTimer.nowMs() - began);
         scope.meter().add(TaskMeter.Measure.DELIVERED, offered.size());
-        if (batch.provesWriting()) {
+        if (batch.provesWriting(progress)) {
             scope.memory().wrote();
         }
         batch.accept(offered, progress);

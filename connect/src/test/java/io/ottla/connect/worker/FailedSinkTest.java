@@ -73,6 +73,27 @@ class FailedSinkTest implements ClientFactory, TaskListener {
         assertThat(committed).isZero();
     }
 
+    @Test
+    void anOutageOfTheTargetEndsNoRestarts() {
+        refusedFrom = 0;
+        for (int run = 0; run < 6; run++) {
+            assertThat(run(Tracking.class).orElseThrow().verdict()).isEmpty();
+        }
+
+        refusedFrom = RECORDS;
+        assertThat(run(Tracking.class)).isEmpty();
+        assertThat(target).containsExactlyElementsOf(all());
+    }
+
+    @Test
+    void aRefusedRecordEndsTheRestartsOfASinkThatRepeatsOthers() {
+        refusedFrom = 13;
+
+        assertThat(run(Flushing.class).orElseThrow().verdict()).isEmpty();
+        assertThat(run(Flushing.class).orElseThrow().verdict()).isEmpty();
+        assertThat(run(Flushing.class).orElseThrow().verdict()).isPresent();
+    }
+
     private static List<Long> all() {
         return LongStream.range(0, RECORDS).boxed().toList();
     }

@@ -9,6 +9,8 @@ public final class SinkProgress<P> {
     private final Map<P, Long> flushed = new HashMap<>();
     private final Map<P, Long> accepted = new HashMap<>();
     private final Map<P, Long> committed = new HashMap<>();
+    private boolean hasStored;
+
     /** Starts a partition at an offset, after an assignment or a seek. What the task has accepted stays uncommitted. */
     public void startAt(P partition, long offset) {
         committed.putIfAbsent(partition, offset);
@@ -71,10 +73,17 @@ public final class SinkProgress<P> {
     public boolean flush(P partition, long offset) {
         boolean valid = offset <= delivered.getOrDefault(partition, -1L);
         if (valid) {
+            hasStored |= offset > flushed.getOrDefault(partition, offset);
             flushed.put(partition, offset);
         }
         return valid;
     }
+
+    /** Whether a flush has moved an offset forward, which shows that the task's target takes records. */
+    public boolean hasStored() {
+        return hasStored;
+    }
+
     /** Forgets what was not flushed, and returns the offsets to seek to. */
     public Map<P, Long> rewind() {
         delivered.putAll(flushed);
