@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
 final class AtLeastOnce implements Delivery {
     private static final Logger log = LoggerFactory.getLogger(AtLeastOnce.class);
     private static final int MAX_PENDING_RECORDS = 200_000;
+    private static final long BLOCKED_POLL_MS = 1_000;
     private static final long RETRY_COMMIT_MS = 1_000;
     private final SourceProgress<Map<String, ?>, Map<String, ?>> progress = new SourceProgress<>();
     private final Queue<Runnable> refusals = new ConcurrentLinkedQueue<>();
@@ -200,6 +201,9 @@ final class AtLeastOnce implements Delivery {
         synchronized (progress) {
             hasWritten = progress.passed() > passedAtCommit;
             passedAtCommit = progress.passed();
+            if ("poll".equals(scope.timer().current()) && scope.timer().currentMs() >= BLOCKED_POLL_MS) {
+                progress.endPoll();
+            }
             ready = progress.take();
             overdue = progress.overdue();
         }

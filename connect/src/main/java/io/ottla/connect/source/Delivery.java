@@ -39,6 +39,7 @@ interface Delivery {
             tickets.add(
                     progress.submit(source.sourcePartition(), offset == null ? offset : new LinkedHashMap<>(offset)));
         }
+        progress.endPoll();
         if (records.isEmpty()) {
             progress.rest();
         }

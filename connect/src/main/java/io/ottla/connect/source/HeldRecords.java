@@ -57,6 +57,7 @@ final class HeldRecords {
 
     /** Stops waiting for the offsets so far. A restart before their end repeats these records. */
     void writeAll() {
+        progress.endPoll();
         tickets.forEach(progress::split);
         writable = tickets.size();
         writeWholeGroups();

@@ -48,6 +48,9 @@ class SourceTaskTest implements ClientFactory, TaskListener {
 
     @ParameterizedTest
     @CsvSource({
+        "1|fail, ''",
+        "1|1|2|fail, 1 1 @1",
+        "1|2|fail, 1 2 @2",
         "1 2|3|fail, 1 2 @2 3 @3",
         "1 2|block|fail, 1 2 @2",
         "1 2 2|fail, 1 @1",
@@ -73,6 +76,13 @@ class SourceTaskTest implements ClientFactory, TaskListener {
     }
 
     @Test
+    void aPollThatBlocksGetsTheOffsetOfASingleRecordCommitted() {
+        worker.put("offset.flush.timeout.ms", "0");
+
+        assertThat(run("1|block|fail")).isEqualTo("1 @1");
+    }
+
+    @Test
     void aConnectorThatEndsItsTransactionsEndsItsSharedOffsetsToo() {
         config.put("transaction.boundary", "connector");
 
@@ -80,7 +90,15 @@ class SourceTaskTest implements ClientFactory, TaskListener {
     }
 
     @ParameterizedTest
-    @CsvSource({"1 2|stop, 1 2 @2", "1 2 2|pause, 1 2 2 @1", "1 1|2|fail, 1 1 2 @1", "1 2 2||stop, 1 2 2 @2"})
+    @CsvSource({
+        "1|fail, 1",
+        "1|stop, 1",
+        "1||stop, 1 @1",
+        "1 2|stop, 1 2 @2",
+        "1 2 2|pause, 1 2 2 @1",
+        "1 1|2|fail, 1 1 2 @1",
+        "1 2 2||stop, 1 2 2 @2"
+    })
     void withoutTransactionsASharedOffsetWaitsToo(String script, String result) {
         worker.clear();
 
@@ -98,7 +116,7 @@ class SourceTaskTest implements ClientFactory, TaskListener {
             }
             StringBuilder script = new StringBuilder("1");
             for (int at = 1, polled = 10 + random.nextInt(30); at < polled; at++) {
-                script.append(at > 1 && random.nextInt(3) == 0 ? "|" : " ").append(source.get(at));
+                script.append(random.nextInt(3) == 0 ? "|" : " ").append(source.get(at));
             }
             List<String> result =
                     List.of(run(script + List.of("|stop", "|fail", "|pause").get(random.nextInt(3)))

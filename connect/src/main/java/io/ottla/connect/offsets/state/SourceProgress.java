@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The offsets that a source may commit: in each partition, that of the last group before the first unacknowledged record. A group is the
  * records in a row that have one offset, and a restarted source goes on behind all of them (safety rule P6).
  *
- * <p>Only another offset or a {@link #rest} ends a group. A partition that has never had a group of two records is expected to have none,
- * so its last offset does not wait. If a further record then has that offset, the one before it is committed again. Not thread-safe.
+ * <p>Only another offset or a {@link #rest} ends a group. A partition's first record waits for one more poll, which shows whether it shares
+ * its offset. A partition whose offsets have all been different is expected to go on so, and its last offset does not wait. If a further
+ * record then has that offset, the one before it is committed again. Not thread-safe.
  */
 public final class SourceProgress<P, O> {
     /** Of the partitions with nothing to commit, those beyond this number are forgotten, the oldest first. */
@@ -29,6 +30,11 @@ public final class SourceProgress<P, O> {
 
     /** The groups before this record have ended. */
     private long rested;
+
+    /** The numbers of the latest poll's first record, and of the next poll's. */
+    private long pollStart;
+
+    private long pollEnd;
 
     private Optional<Ticket<P, O>> oldest = Optional.empty();
 
@@ -89,6 +95,7 @@ public final class SourceProgress<P, O> {
         Group<O> taken;
 
         boolean sharesOffsets;
+        boolean hasSeveralGroups;
 
         void pass(Group<O> group) {
             if (!group.equals(last)) {
@@ -127,6 +134,7 @@ public final class SourceProgress<P, O> {
         if (group != null && Objects.equals(group.offset, offset) && mayGrow(group)) {
             lane.sharesOffsets = true;
         } else {
+            lane.hasSeveralGroups = group != null;
             group = new Group<>(offset);
             lane.newest = group;
         }
@@ -143,7 +151,14 @@ public final class SourceProgress<P, O> {
 
     /** Whether the next poll may bring further records of the group. */
     private boolean isOpen(Lane<P, O> lane, Group<O> group) {
-        return lane.sharesOffsets && group.equals(lane.newest) && mayGrow(group);
+        boolean isUnknown = !lane.hasSeveralGroups && group.lastNumber >= pollStart && group.lastNumber < pollEnd;
+        return (lane.sharesOffsets || isUnknown) && group.equals(lane.newest) && mayGrow(group);
+    }
+
+    /** All records of a poll are submitted. A poll that blocks counts as one without records, but is no {@link #rest}. */
+    public void endPoll() {
+        pollStart = pollEnd;
+        pollEnd = submitted;
     }
 
     /** The source has said that it has no further record with the offsets so far. */

@@ -92,6 +92,16 @@ class SharedOffsetsTest {
     }
 
     @Test
+    void aFirstRecordWaitsUntilAnotherPollHasEndedOrBlocks() {
+        write(1, 1);
+        progress.endPoll();
+        assertThat(progress.take()).isEmpty();
+
+        progress.endPoll();
+        assertThat(progress.take()).isEqualTo(Map.of("db", 1));
+    }
+
+    @Test
     void anOffsetThatTurnsOutToBeSharedIsTakenBackUntilItsLastRecord() {
         progress.startAt("db", 0);
         write(1, 1);
