@@ -58,7 +58,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <forkCount>2</forkCount>
     <!-- The test JVMs of a module in `make test`, which tests two modules at a time. Modules whose tests mostly wait take more. -->
     <test.forks>1</test.forks>
@@ -91,7 +91,6 @@
     <test.inputs.phase>process-test-classes</test.inputs.phase>
     <!-- Set by the profile "coverage". -->
     <test.agent/>
-    <scala.binary>2.13</scala.binary>
     <!-- Newer releases of Akka and Akka HTTP are not under the Apache License yet: see NOTICE. -->
     <akka.version>2.8.5</akka.version>
     <akka-http.version>10.5.3</akka-http.version>
@@ -107,7 +106,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <json-schema.version>3.0.9</json-schema.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <aws.version>2.61.5</aws.version>
+    <aws.version>2.61.10</aws.version>
     <asm.version>9.11.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- The extension in testkit must work in applications that are on JUnit 5. -->
@@ -116,8 +115,7 @@
     <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <connect.version>4.4.0</connect.version>
-    <!-- Newer ones do not run on Java 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -299,53 +297,32 @@
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-actor_${scala.binary}</artifactId>
+        <artifactId>akka-actor_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-actor-typed_${scala.binary}</artifactId>
+        <artifactId>akka-actor-typed_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-slf4j_${scala.binary}</artifactId>
+        <artifactId>akka-slf4j_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-remote_${scala.binary}</artifactId>
+        <artifactId>akka-remote_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-cluster_${scala.binary}</artifactId>
+        <artifactId>akka-cluster_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-cluster-typed_${scala.binary}</artifactId>
-        <version>${akka.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>org.lmdbjava</groupId>
-            <artifactId>lmdbjava</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-cluster-tools_${scala.binary}</artifactId>
-        <version>${akka.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-coordination_${scala.binary}</artifactId>
-        <version>${akka.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-distributed-data_${scala.binary}</artifactId>
+        <artifactId>akka-cluster-typed_2.13</artifactId>
         <version>${akka.version}</version>
         <exclusions>
           <exclusion>
@@ -356,42 +333,63 @@
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-persistence_${scala.binary}</artifactId>
+        <artifactId>akka-cluster-tools_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-persistence-typed_${scala.binary}</artifactId>
+        <artifactId>akka-coordination_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-persistence-query_${scala.binary}</artifactId>
+        <artifactId>akka-distributed-data_2.13</artifactId>
+        <version>${akka.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.lmdbjava</groupId>
+            <artifactId>lmdbjava</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-persistence_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-stream_${scala.binary}</artifactId>
+        <artifactId>akka-persistence-typed_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-stream-typed_${scala.binary}</artifactId>
+        <artifactId>akka-persistence-query_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-protobuf-v3_${scala.binary}</artifactId>
+        <artifactId>akka-stream_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-pki_${scala.binary}</artifactId>
+        <artifactId>akka-stream-typed_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-serialization-jackson_${scala.binary}</artifactId>
+        <artifactId>akka-protobuf-v3_2.13</artifactId>
+        <version>${akka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-pki_2.13</artifactId>
+        <version>${akka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-serialization-jackson_2.13</artifactId>
         <version>${akka.version}</version>
         <exclusions>
           <exclusion>
@@ -402,17 +400,17 @@
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-http_${scala.binary}</artifactId>
+        <artifactId>akka-http_2.13</artifactId>
         <version>${akka-http.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-http-core_${scala.binary}</artifactId>
+        <artifactId>akka-http-core_2.13</artifactId>
         <version>${akka-http.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
-        <artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId>
+        <artifactId>akka-actor-testkit-typed_2.13</artifactId>
         <version>${akka.version}</version>
       </dependency>
       <dependency>
@@ -589,20 +587,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <!-- Newer ones need Maven 3.9, and Debian 12 has 3.8. -->
-          <version>3.6.1</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <!-- Newer ones need Maven 3.9, and Debian 12 has 3.8. -->
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
-          <!-- Newer ones need Maven 3.9, and Debian 12 has 3.8. -->
-          <version>2.23.0</version>
+          <version>2.26.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -610,7 +605,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>toolchain</id>
@@ -620,10 +615,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.6.3,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
               </rules>
             </configuration>
@@ -647,8 +642,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <!-- Newer ones need Maven 3.9, and Debian 12 has 3.8. -->
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <forkCount>${forkCount}</forkCount>
           <reuseForks>true</reuseForks>
@@ -931,7 +925,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>

@@ -37,7 +37,7 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>diff</artifactId>
-      <version>5.1.0</version>
+      <version>8.0.4</version>
     </dependency>
     <!-- CodeMirror. LibraryModules names these versions. The exclusions keep out version ranges, which would change by themselves. -->
     <dependency>

@@ -52,7 +52,7 @@
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-streams-scala_${scala.binary}</artifactId>
+      <artifactId>kafka-streams-scala_2.13</artifactId>
       <!-- Older than the API of the streams module, whose earlier applications must keep running. -->
       <version>4.3.1</version>
       <scope>test</scope>

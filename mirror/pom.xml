@@ -29,15 +29,15 @@
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-actor-typed_${scala.binary}</artifactId>
+      <artifactId>akka-actor-typed_2.13</artifactId>
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-stream_${scala.binary}</artifactId>
+      <artifactId>akka-stream_2.13</artifactId>
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-http_${scala.binary}</artifactId>
+      <artifactId>akka-http_2.13</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -1,14 +1,14 @@
 # From the root of a checkout: docker build -f packaging/Dockerfile -t ottla .
-FROM debian:12-slim AS runtime
+FROM debian:13-slim AS runtime
 # Java's package needs the manual folder that slim images leave out.
 RUN mkdir -p /usr/share/man/man1 \
  && apt-get update \
- && apt-get install -y --no-install-recommends openjdk-17-jre-headless curl \
+ && apt-get install -y --no-install-recommends openjdk-25-jre-headless curl \
  && rm -rf /var/lib/apt/lists/*
 ENV LC_ALL=C.UTF-8
 
-FROM runtime AS build
-RUN apt-get update && apt-get install -y --no-install-recommends openjdk-17-jdk-headless maven make
+FROM maven:3.10-eclipse-temurin-25 AS build
+RUN apt-get update && apt-get install -y --no-install-recommends make
 COPY . /src
 RUN make -C /src dist
 

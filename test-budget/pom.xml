@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-actor_${scala.binary}</artifactId>
+      <artifactId>akka-actor_2.13</artifactId>
       <scope>provided</scope>
     </dependency>
   </dependencies>

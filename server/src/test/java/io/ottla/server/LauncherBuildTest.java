@@ -73,7 +73,7 @@ class LauncherBuildTest {
         box.environment.remove("OTTLA_ARCHIVE");
         box.environment.put("NOTIFY_SOCKET", "/run/notify");
 
-        assertThat(box.run("dev").out()).anyMatch(option -> option.startsWith("-XX:SharedArchiveFile="));
+        assertThat(box.run("dev").out()).anyMatch(option -> option.startsWith("-XX:AOTCache="));
     }
 
     @Test

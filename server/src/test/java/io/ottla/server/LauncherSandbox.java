@@ -15,7 +15,7 @@ final class LauncherSandbox {
     /** Prints its pid, locale and arguments, and writes the class data archive if it is asked to. */
     private static final String JAVA = """
             printf '%s\\n' "pid $$" "charset $(locale charmap)" "$@"
-            [[ $1 != -XX:ArchiveClassesAtExit=* && $1 != -XX:AOTCacheOutput=* ]] || echo "archive$NOTIFY_SOCKET" >"${1#*=}"
+            [[ $1 != -XX:AOTCacheOutput=* ]] || echo "archive$NOTIFY_SOCKET" >"${1#*=}"
             """;
 
     final Map<String, String> environment = new HashMap<>();
@@ -28,7 +28,7 @@ final class LauncherSandbox {
         this.dir = dir;
         this.launcher = launcher;
         script(launcher, Files.readString(Path.of("..", "ottla")));
-        installJava("17.0.15");
+        installJava("25.0.3");
         environment.put("PATH", dir.resolve("tools") + ":" + System.getenv("PATH"));
         environment.put("JAVA_HOME", dir.resolve("jdk").toString());
         environment.put("OTTLA_CGROUP_ROOT", dir.resolve("cgroup").toString());

@@ -186,25 +186,14 @@ class LauncherTest {
     }
 
     @Test
-    void allowsUnsafeOnlyOnJdksThatKnowTheOption() throws Exception {
-        String option = "--sun-misc-unsafe-memory-access=allow";
-        assertThat(box.run("dev").out()).isNotEmpty().doesNotContain(option);
-        box.installJava("25");
-        assertThat(box.run("dev").out()).contains(option);
-    }
-
-    @Test
-    void letsAllocationsWaitForNativeCodeOnJdksThatWouldGiveUp() throws Exception {
-        String option = "-XX:GCLockerRetryAllocationCount=100";
-        assertThat(box.run("start").out()).containsSubsequence("-XX:+UnlockDiagnosticVMOptions", option);
-        box.installJava("25");
-        assertThat(box.run("start").out()).isNotEmpty().doesNotContain(option);
+    void allowsUnsafe() throws Exception {
+        assertThat(box.run("dev").out()).contains("--sun-misc-unsafe-memory-access=allow");
     }
 
     @Test
     void refusesAnOldJdk() throws Exception {
-        box.installJava("11.0.2");
-        String message = "ottla: Java 11.0.2 is too old; set JAVA_HOME to a JDK 17 or newer\n";
+        box.installJava("21.0.2");
+        String message = "ottla: Java 21.0.2 is too old; set JAVA_HOME to a JDK 25 or newer\n";
 
         assertThat(box.run("dev")).isEqualTo(new Result(1, List.of(), message));
     }
@@ -220,7 +209,7 @@ class LauncherTest {
     @Test
     void findsTheJavaVersionAfterOtherLines() throws Exception {
         Files.delete(dir.resolve("jdk/release"));
-        box.script("jdk/bin/java", "echo 'Picked up JAVA_TOOL_OPTIONS' >&2; echo 'openjdk version \"21.0.1\"' >&2");
+        box.script("jdk/bin/java", "echo 'Picked up JAVA_TOOL_OPTIONS' >&2; echo 'openjdk version \"26.0.1\"' >&2");
 
         assertThat(box.run("dev").exitCode()).isZero();
     }
@@ -234,7 +223,7 @@ class LauncherTest {
         box.run("dev");
 
         await().until(() -> archives("app").size() == 1);
-        assertThat(box.run("dev").out()).anyMatch(option -> option.startsWith("-XX:SharedArchiveFile="));
+        assertThat(box.run("dev").out()).anyMatch(option -> option.startsWith("-XX:AOTCache="));
     }
 
     @Test
@@ -249,19 +238,10 @@ class LauncherTest {
         assertThat(archives("app").get(0)).content().contains("warm-archive --limit-seconds 86400");
     }
 
-    @Test
-    void usesTheAheadOfTimeCacheFromJdk25() throws Exception {
-        box.installJava("25.0.1");
-
-        Path cache = makeArchive("app");
-
-        assertThat(box.run("dev").out()).contains("-XX:AOTCache=" + cache.toRealPath());
-    }
-
     @ParameterizedTest
     @CsvSource({"-Xmx31g, true", "-Xmx32g, false", "-XX:+UseZGC, false"})
     void usesTheArchiveOnlyWhereTheJvmCanReadIt(String option, boolean used) throws Exception {
-        String reading = "-XX:SharedArchiveFile=" + makeArchive("app").toRealPath();
+        String reading = "-XX:AOTCache=" + makeArchive("app").toRealPath();
         box.environment.put("OTTLA_OPTS", option);
 
         assertThat(box.run("start").out().contains(reading)).isEqualTo(used);
@@ -282,7 +262,7 @@ class LauncherTest {
         Files.move(dir.resolve("app"), dir.resolve("moved"));
         box = new LauncherSandbox(dir, "moved/bin/ottla");
         Path ofOtherFolder = makeArchive("moved");
-        box.installJava("21.0.1");
+        box.installJava("26.0.1");
         Path ofOtherJdk = makeArchive("moved");
 
         assertThat(Stream.of(first, ofOtherJar, ofOtherFolder, ofOtherJdk).map(Path::getFileName))
@@ -311,7 +291,7 @@ class LauncherTest {
         assertThat(first.out()).containsExactly("started");
         assertThat(first.err()).contains("no class archive", ".jsa.failed");
 
-        box.installJava("17.0.15");
+        box.installJava("25.0.3");
         assertThat(box.run("dev").err()).doesNotContain("no class archive");
 
         assertThat(archives("app")).isEmpty();

@@ -71,12 +71,12 @@ final class Image implements Containers {
 
     private void makeBase() {
         String archive = dir.resolve("base.tar").toString();
-        ClientProcess.command("mmdebstrap", "--variant=apt", "--mode=root", "bookworm", archive)
+        ClientProcess.command("mmdebstrap", "--variant=apt", "--mode=root", "trixie", archive)
                 .within(WITHIN)
                 .output();
         String base = buildah("from", "scratch").output().strip();
         buildah("add", base, archive, "/").output();
-        buildah("commit", "--rm", base, "localhost/debian:12-slim").output();
+        buildah("commit", "--rm", base, "localhost/debian:13-slim").output();
     }
 
     private ClientProcess buildah(String... words) {

@@ -43,7 +43,7 @@ class ImageIT {
             assertThat(pod.process()
                             .descendants()
                             .map(process -> process.info().commandLine().orElse("")))
-                    .anyMatch(line -> line.contains("-XX:SharedArchiveFile=/opt/ottla/lib/"));
+                    .anyMatch(line -> line.contains("-XX:AOTCache=/opt/ottla/lib/"));
             pod.preStop().output();
             assertThat(pod.terminate()).as(pod::log).isZero();
         }

@@ -16,7 +16,7 @@ final class Programs {
     /** The classes run on every JDK that Ottla supports. */
     static void compile(String program, String classPath, Path classes) {
         String source = Build.peerSources().resolve(program + ".java").toString();
-        String[] arguments = {"--release", "17", "-proc:none", "-cp", classPath, "-d", classes.toString(), source};
+        String[] arguments = {"--release", "25", "-proc:none", "-cp", classPath, "-d", classes.toString(), source};
         assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, arguments))
                 .as("the exit code of javac")
                 .isZero();

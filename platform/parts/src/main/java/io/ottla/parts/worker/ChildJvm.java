@@ -200,9 +200,8 @@ public final class ChildJvm {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 System.getProperty("java.class.path")));
-        InheritedOptions inherited = InheritedOptions.of(
-                ManagementFactory.getRuntimeMXBean().getInputArguments(),
-                Runtime.version().feature());
+        InheritedOptions inherited =
+                InheritedOptions.of(ManagementFactory.getRuntimeMXBean().getInputArguments());
         words.addAll(inherited.options());
         words.add(ChildLog.OPTION);
         words.addAll(command.options());

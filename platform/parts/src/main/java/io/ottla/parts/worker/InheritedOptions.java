@@ -23,9 +23,7 @@ record InheritedOptions(List<String> options, Map<String, String> environment) {
     private static final String PROPERTIES =
             "-D(java\\.io\\.tmpdir|javax\\.net\\.ssl\\.\\w+|java\\.security\\.krb5\\.\\w+)=.*";
 
-    private static final int FIRST_JDK_THAT_WARNS_OF_NATIVE_CODE = 24;
-
-    static InheritedOptions of(List<String> nodeOptions, int jdk) {
+    static InheritedOptions of(List<String> nodeOptions) {
         // The JVM's own messages must stay out of the pipe, which is the child's standard output.
         List<String> options = new ArrayList<>(List.of("-Xlog:disable", "-Xlog:all=error:stderr"));
         Map<String, String> environment = new HashMap<>();
@@ -37,10 +35,9 @@ record InheritedOptions(List<String> options, Map<String, String> environment) {
                 options.add(option);
             }
         }
-        if (jdk >= FIRST_JDK_THAT_WARNS_OF_NATIVE_CODE) {
-            // The node has it from its jar's manifest, which -cp ignores.
-            options.add("--enable-native-access=ALL-UNNAMED");
-        }
+
+        // The node has it from its jar's manifest, which -cp ignores.
+        options.add("--enable-native-access=ALL-UNNAMED");
         return new InheritedOptions(options, environment);
     }
 

@@ -15,22 +15,21 @@ class InheritedOptionsTest {
 
     @Test
     void aChildGetsWhatItsCodecsAndLoginsNeed() {
-        assertThat(InheritedOptions.of(NEEDED, 25).options())
+        assertThat(InheritedOptions.of(NEEDED).options())
                 .containsAll(NEEDED)
                 .contains("--enable-native-access=ALL-UNNAMED");
     }
 
     @Test
     void itGetsNoHeapSizeNoPortAndNoPasswordOnItsCommandLine() {
-        InheritedOptions inherited = InheritedOptions.of(
-                List.of(
-                        "-Xmx8g",
-                        "-Dcom.sun.management.jmxremote.port=9999",
-                        "-XX:AOTCacheOutput=/var/cache/ottla.aot",
-                        "-Djavax.net.ssl.trustStorePassword=a=b"),
-                17);
+        InheritedOptions inherited = InheritedOptions.of(List.of(
+                "-Xmx8g",
+                "-Dcom.sun.management.jmxremote.port=9999",
+                "-XX:AOTCacheOutput=/var/cache/ottla.aot",
+                "-Djavax.net.ssl.trustStorePassword=a=b"));
 
-        assertThat(inherited.options()).allMatch(option -> option.startsWith("-Xlog:"));
+        assertThat(inherited.options())
+                .allMatch(option -> option.startsWith("-Xlog:") || option.startsWith("--enable-native-access"));
         assertThat(inherited.environment()).containsValue("a=b");
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class ThreadsTest {
-    /** JDK 17 does this by itself. From JDK 21 on, a thread without inherited thread-locals gets the system's loader. */
+    /** A thread without inherited thread-locals gets the system's loader. */
     @Test
     void aDaemonHasTheContextClassLoaderOfItsCreator() {
         Thread creator = Thread.currentThread();
