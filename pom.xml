@@ -796,7 +796,7 @@
                   <compilerArgs combine.children="append">
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.ottla -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec,picocli.CommandLine.ArgGroup -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:JavaTimeDefaultTimeZone:OFF</arg>
+                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.ottla -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec,picocli.CommandLine.ArgGroup -Xep:MissingSummary:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:JavaTimeDefaultTimeZone:OFF</arg>
                   </compilerArgs>
                   <annotationProcessorPaths>
                     <path>

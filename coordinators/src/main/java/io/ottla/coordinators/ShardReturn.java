@@ -34,7 +34,7 @@ final class ShardReturn {
             List<Controller.PartitionName> lent =
                     lentTo(context.node().nodeId(), context.node().metadata().image());
             if (!lent.isEmpty() && asking.compareAndSet(false, true)) {
-                var unused = context.controller()
+                var _ = context.controller()
                         .electLeaders(Controller.Election.PREFERRED, Optional.of(lent), TIMEOUT)
                         .whenComplete((elected, failure) -> asking.set(false));
             }

@@ -39,44 +39,44 @@ final class SchemaTrail {
 
     /** Empty for the registry's own bookkeeping. */
     static Optional<Change> change(LogEntry entry) {
-        if (entry instanceof LogEntry.SchemaPut put) {
-            SchemaVersion schema = put.schema();
-            return Optional.of(of(schema.deleted() ? "DeleteSchema" : "RegisterSchema", schema.subject())
-                    .with("version", schema.version())
-                    .with("id", schema.id()));
-        } else if (entry instanceof LogEntry.SchemaRemoved removed) {
-            return Optional.of(of("DeleteSchema", removed.key().subject())
-                    .with("version", removed.key().version())
-                    .with("permanent", true));
-        } else if (entry instanceof LogEntry.SubjectDeleted deleted) {
-            return Optional.of(of("DeleteSubject", deleted.subject()));
-        } else if (entry instanceof LogEntry.SubjectCleared cleared) {
-            return Optional.of(of("DeleteSubject", cleared.subject()).with("permanent", true));
-        } else if (entry instanceof LogEntry.ContextRemoved removed) {
-            return Optional.of(new Change("DeleteContext", removed.context()));
-        }
-        return ofSettings(entry);
+        return switch (entry) {
+            case LogEntry.SchemaPut put -> {
+                SchemaVersion schema = put.schema();
+                yield Optional.of(of(schema.deleted() ? "DeleteSchema" : "RegisterSchema", schema.subject())
+                        .with("version", schema.version())
+                        .with("id", schema.id()));
+            }
+            case LogEntry.SchemaRemoved removed ->
+                Optional.of(of("DeleteSchema", removed.key().subject())
+                        .with("version", removed.key().version())
+                        .with("permanent", true));
+            case LogEntry.SubjectDeleted deleted -> Optional.of(of("DeleteSubject", deleted.subject()));
+            case LogEntry.SubjectCleared cleared ->
+                Optional.of(of("DeleteSubject", cleared.subject()).with("permanent", true));
+            case LogEntry.ContextRemoved removed -> Optional.of(new Change("DeleteContext", removed.context()));
+            default -> ofSettings(entry);
+        };
     }
 
     private static Optional<Change> ofSettings(LogEntry entry) {
-        if (entry instanceof LogEntry.ConfigPut put) {
-            Change change = of("SetSchemaConfig", put.scope());
-            new TreeMap<>(put.config().fields()).forEach((name, value) -> {
-                if (value.isValueNode()) {
-                    change.with(name, value.asText());
-                } else {
-                    change.withHidden(name);
-                }
-            });
-            return Optional.of(change);
-        } else if (entry instanceof LogEntry.ConfigRemoved removed) {
-            return Optional.of(of("DeleteSchemaConfig", removed.scope()));
-        } else if (entry instanceof LogEntry.ModePut put) {
-            return Optional.of(of("SetSchemaMode", put.scope()).with("mode", put.mode()));
-        } else if (entry instanceof LogEntry.ModeRemoved removed) {
-            return Optional.of(of("DeleteSchemaMode", removed.scope()));
-        }
-        return Optional.empty();
+        return switch (entry) {
+            case LogEntry.ConfigPut put -> {
+                Change change = of("SetSchemaConfig", put.scope());
+                new TreeMap<>(put.config().fields()).forEach((name, value) -> {
+                    if (value.isValueNode()) {
+                        change.with(name, value.asText());
+                    } else {
+                        change.withHidden(name);
+                    }
+                });
+                yield Optional.of(change);
+            }
+            case LogEntry.ConfigRemoved removed -> Optional.of(of("DeleteSchemaConfig", removed.scope()));
+            case LogEntry.ModePut put ->
+                Optional.of(of("SetSchemaMode", put.scope()).with("mode", put.mode()));
+            case LogEntry.ModeRemoved removed -> Optional.of(of("DeleteSchemaMode", removed.scope()));
+            default -> Optional.empty();
+        };
     }
 
     private static Change of(String action, SubjectName subject) {

@@ -107,8 +107,7 @@ public final class SerdeContext {
     /** Why a chosen schema cannot read data of the record's own schema. The result is cached under {@code ownKey}. */
     public List<Incompatibility> incompatibilities(RegisteredSchema chosen, Object ownKey, Supplier<ParsedSchema> own) {
         return verdicts.get(
-                List.of(chosen.schema(), ownKey),
-                unused -> parse(chosen.schema()).whyItCannotRead(own.get()));
+                List.of(chosen.schema(), ownKey), _ -> parse(chosen.schema()).whyItCannotRead(own.get()));
     }
 
     /** Frames encoded data. Fails if the schema has a rule that writers must execute. */

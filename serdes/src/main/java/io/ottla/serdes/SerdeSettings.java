@@ -286,7 +286,7 @@ public final class SerdeSettings extends AbstractConfig {
             }
         }
         for (String name : List.of(BASIC_SOURCE, BASIC_USER_INFO, BEARER_SOURCE, BEARER_TOKEN)) {
-            result.computeIfAbsent(name, unused -> given.get(CLIENT_PREFIX + name));
+            result.computeIfAbsent(name, _ -> given.get(CLIENT_PREFIX + name));
         }
         result.values().removeIf(Objects::isNull);
         return result;

@@ -119,7 +119,7 @@ final class ActorSystems {
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "patience", () -> {
                     // Unlike a delayed task, this timer keeps nothing of a system that has terminated.
-                    var unused = terminated
+                    var _ = terminated
                             .copy()
                             .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
                             .whenComplete((done, late) -> giveUp.run());

@@ -108,34 +108,31 @@ public final class CoordinatorTopics implements TopicFormat {
     }
 
     private static JsonNode json(@Nullable Object value) {
-        if (value == null) {
-            return NullNode.instance;
-        } else if (value instanceof Optional<?> optional) {
-            return json(optional.orElse(null));
-        } else if (value instanceof Number number) {
-            return LongNode.valueOf(number.longValue());
-        } else if (value instanceof Boolean truth) {
-            return BooleanNode.valueOf(truth);
-        } else if (value instanceof Collection<?> items) {
-            return JsonData.NODES
-                    .arrayNode()
-                    .addAll(items.stream().map(CoordinatorTopics::json).toList());
-        } else if (value instanceof Map<?, ?> entries) {
-            ObjectNode object = JsonData.NODES.objectNode();
-            entries.forEach((name, entry) -> object.set(String.valueOf(name), json(entry)));
-            return object;
-        } else if (value instanceof TopicPartition partition) {
-            return JsonData.NODES.objectNode().put("topic", partition.topic()).put("partition", partition.partition());
-        } else if (value instanceof OwnedPartitions owned) {
-            return json(owned.partitions());
-        } else if (value instanceof PartitionSet set) {
-            ObjectNode byTopic = JsonData.NODES.objectNode();
-            set.forEach((topic, partition) ->
-                    byTopic.withArrayProperty(topic.toString()).add(partition));
-            return byTopic;
-        } else if (value instanceof org.apache.kafka.common.utils.Bytes bytes) {
-            return Bytes.base64(bytes.get());
-        }
-        return value instanceof Record ? fields(value) : TextNode.valueOf(value.toString());
+        return switch (value) {
+            case Optional<?> optional -> json(optional.orElse(null));
+            case Number number -> LongNode.valueOf(number.longValue());
+            case Boolean truth -> BooleanNode.valueOf(truth);
+            case Collection<?> items ->
+                JsonData.NODES
+                        .arrayNode()
+                        .addAll(items.stream().map(CoordinatorTopics::json).toList());
+            case Map<?, ?> entries -> {
+                ObjectNode object = JsonData.NODES.objectNode();
+                entries.forEach((name, entry) -> object.set(String.valueOf(name), json(entry)));
+                yield object;
+            }
+            case TopicPartition partition ->
+                JsonData.NODES.objectNode().put("topic", partition.topic()).put("partition", partition.partition());
+            case OwnedPartitions owned -> json(owned.partitions());
+            case PartitionSet set -> {
+                ObjectNode byTopic = JsonData.NODES.objectNode();
+                set.forEach((topic, partition) ->
+                        byTopic.withArrayProperty(topic.toString()).add(partition));
+                yield byTopic;
+            }
+            case org.apache.kafka.common.utils.Bytes bytes -> Bytes.base64(bytes.get());
+            case null -> NullNode.instance;
+            default -> value instanceof Record ? fields(value) : TextNode.valueOf(value.toString());
+        };
     }
 }

@@ -34,7 +34,7 @@ final class SecurityCheck {
             Path trial = Files.createTempDirectory("ottla-certificates");
             try {
                 BrokerSettings withTrial = NodeSettings.of(options, trial).broker();
-                var unused = OwnCertificate.issue(options, withTrial);
+                var _ = OwnCertificate.issue(options, withTrial);
                 read(withTrial);
             } finally {
                 Utils.delete(trial.toFile());

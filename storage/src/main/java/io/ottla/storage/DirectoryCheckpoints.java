@@ -112,7 +112,7 @@ public final class DirectoryCheckpoints {
     /** Raises and checkpoints these recovery points. On a full disk the next {@link #write} stores them. */
     synchronized void raiseRecoveryPoints(Map<TopicPartition, Long> offsets) throws IOException {
         offsets.forEach((partition, offset) -> recoveryPoints.merge(partition, offset, Math::max));
-        boolean unused = writeIfRoom(recoveryPointFile, recoveryPoints);
+        var _ = writeIfRoom(recoveryPointFile, recoveryPoints);
     }
 
     /** Call before a truncation. On return no checkpoint file has higher offsets than these for the partition. */

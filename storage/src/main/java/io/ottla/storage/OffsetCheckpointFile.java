@@ -70,7 +70,7 @@ final class OffsetCheckpointFile {
 
     /** Caps the partition's offset in {@code offsets} and in the file. Works on a full disk unless the file system copies on write. */
     void lower(Map<TopicPartition, Long> offsets, TopicPartition partition, long limit) throws IOException {
-        offsets.computeIfPresent(partition, (unused, offset) -> Math.min(offset, limit));
+        offsets.computeIfPresent(partition, (_, offset) -> Math.min(offset, limit));
         if (stored.getOrDefault(partition, 0L) <= limit) {
             return;
         }

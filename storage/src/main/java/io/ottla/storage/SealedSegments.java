@@ -159,6 +159,7 @@ final class SealedSegments {
     }
 
     /** Writes the notes if the sealed segments have changed, or the file was deleted from outside. */
+    @SuppressWarnings("ReferenceEquality") // the views are replaced when they change
     void note(SegmentList segments) throws IOException {
         if (notes.isMissing() || (noted == null ? segments.size() > 1 : noted != segments.sealedViews())) {
             write(segments, 0);

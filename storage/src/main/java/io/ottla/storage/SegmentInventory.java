@@ -127,7 +127,7 @@ final class SegmentInventory {
                 snapshots.add(offset.getAsLong());
             } else if (offset.isPresent()) {
                 bytesByKind
-                        .computeIfAbsent(offset.getAsLong(), unused -> new HashMap<>())
+                        .computeIfAbsent(offset.getAsLong(), _ -> new HashMap<>())
                         .put(kind, entry.bytes());
                 if (kind.equals(SegmentFiles.LOG)) {
                     modifiedMs.put(offset.getAsLong(), entry.modifiedMs());

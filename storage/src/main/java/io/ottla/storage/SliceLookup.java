@@ -16,8 +16,11 @@ final class SliceLookup {
     ReadResult read(long offset, int maxBytes, long maxOffsetExclusive, boolean minOneBatch) {
         int last = view.segmentCount() - 1;
         try {
-            int index = view.floorIndex(offset);
-            while (offset < maxOffsetExclusive) {
+            if (offset >= maxOffsetExclusive) {
+                SegmentView active = view.segment(last);
+                return new ReadResult.Read(LogSlice.empty(active, active.size()));
+            }
+            for (int index = view.floorIndex(offset); ; index++) {
                 SegmentView segment = view.segment(index);
                 LogSlice slice = readSegment(segment, index, offset, maxBytes, maxOffsetExclusive, minOneBatch);
                 if (view.isOutdated()) {
@@ -28,10 +31,7 @@ final class SliceLookup {
                     return new ReadResult.Read(slice);
                 }
                 // The segment's last records were compacted away, so the read continues in the next segment.
-                index++;
             }
-            SegmentView active = view.segment(last);
-            return new ReadResult.Read(LogSlice.empty(active, active.size()));
         } catch (SegmentGoneException gone) {
             return new ReadResult.SegmentGone();
         } catch (IOException | StorageException failure) {

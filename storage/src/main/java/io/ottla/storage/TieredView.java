@@ -98,7 +98,7 @@ public final class TieredView {
     public long firstUnreadable() {
         for (int index = 0; index < view.segmentCount(); index++) {
             try {
-                long unused = view.segment(index).newestMs();
+                var _ = view.segment(index).newestMs();
             } catch (IOException | StorageException | SegmentGoneException failure) {
                 return view.segment(index).baseOffset();
             }

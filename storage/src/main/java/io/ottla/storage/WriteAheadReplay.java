@@ -211,7 +211,7 @@ final class WriteAheadReplay {
         for (WriteAheadEntry entry : all) {
             List<SegmentStamp.Found> found = stamps.getOrDefault(entry.stamp(), List.of());
             found.forEach(stamp ->
-                    entries.computeIfAbsent(stamp, unused -> new ArrayList<>()).add(entry));
+                    entries.computeIfAbsent(stamp, _ -> new ArrayList<>()).add(entry));
             if (found.isEmpty()) {
                 entry.batches().forEach(batch -> unstampedEnds.add(BatchHeader.lastOffset(batch, 0)));
             }

@@ -278,7 +278,7 @@ public final class OttlaCluster implements AutoCloseable {
 
         /** A setting of one broker, such as its {@code broker.rack}. */
         public Builder set(int broker, String name, String value) {
-            ownSettings.computeIfAbsent(broker, unused -> new HashMap<>()).put(name, value);
+            ownSettings.computeIfAbsent(broker, _ -> new HashMap<>()).put(name, value);
             return this;
         }
 

@@ -81,7 +81,7 @@ public final class OttlaExtension
                 : test.getStore(NAMESPACE)
                         .getOrComputeIfAbsent(
                                 OWN,
-                                unused -> new ClosedAfterTest(start(Annotations.of(test)), () -> {}),
+                                _ -> new ClosedAfterTest(start(Annotations.of(test)), () -> {}),
                                 ClosedAfterTest.class)
                         .cluster();
     }

@@ -53,6 +53,7 @@ final class TestBroker {
         return begun;
     }
 
+    @SuppressWarnings("ReferenceEquality") // only this start counts
     private synchronized void started(NodeStart begun, EmbeddedNode started) {
         if (starting == begun) {
             starting = null;

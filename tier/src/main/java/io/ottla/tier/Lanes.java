@@ -85,7 +85,7 @@ final class Lanes implements AutoCloseable {
         long untilMs = Uptime.ms() + STOP_MS;
         try {
             for (ThreadPoolExecutor pool : pools.values()) {
-                boolean unused = pool.awaitTermination(untilMs - Uptime.ms(), TimeUnit.MILLISECONDS);
+                var _ = pool.awaitTermination(untilMs - Uptime.ms(), TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

@@ -49,7 +49,7 @@ public final class Access {
         return decisions(acls.get())
                 .computeIfAbsent(
                         new Check(operation, resource),
-                        unused -> authorizer.allowsAudited(caller, operation, resource, api));
+                        _ -> authorizer.allowsAudited(caller, operation, resource, api));
     }
 
     /** Like {@link #allows} for the first of two sufficient rights: a denial is not logged. */

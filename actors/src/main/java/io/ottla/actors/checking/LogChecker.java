@@ -130,7 +130,7 @@ public final class LogChecker extends AbstractBehavior<LogChecker.Command> {
 
     private void start(Job job, Runnable work) {
         running.add(job);
-        getContext().pipeToSelf(CheckTools.onNewThread(work), (unused, failure) -> new Ended(job, failure));
+        getContext().pipeToSelf(CheckTools.onNewThread(work), (_, failure) -> new Ended(job, failure));
     }
 
     private Behavior<Command> onEnded(Ended ended) {

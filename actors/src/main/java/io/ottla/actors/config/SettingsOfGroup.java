@@ -34,6 +34,7 @@ public final class SettingsOfGroup<T> implements Supplier<T> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // settings are replaced when they change
     public T get() {
         BrokerSettings now = broker.get();
         Map<String, String> overrides = metadata.image().config(resource);

@@ -24,6 +24,7 @@ public final class TopicBatchLimit implements IntSupplier {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // settings are replaced when they change
     public int getAsInt() {
         BrokerSettings settings = broker.get();
         Map<String, String> overrides = metadata.image().config(topic);

@@ -47,7 +47,7 @@ public final class RequestParts {
 
     /** The request, when this was its last piece. One that lacks a piece is never put together: its sender asks again. */
     public Optional<Controller.Request> add(Controller.RequestPart part) {
-        List<byte[]> parts = collected.computeIfAbsent(part.request(), unused -> new ArrayList<>());
+        List<byte[]> parts = collected.computeIfAbsent(part.request(), _ -> new ArrayList<>());
         if (part.number() != parts.size() || part.count() > MAX_PARTS) {
             collected.remove(part.request());
             return Optional.empty();

@@ -24,7 +24,7 @@ public final class Silence {
     }
 
     static Silence of(EventStream events) {
-        return OF_NODES.computeIfAbsent(events, unused -> new Silence());
+        return OF_NODES.computeIfAbsent(events, _ -> new Silence());
     }
 
     /** Reads the setting from here on. The supplier must not refer to the actor system. */

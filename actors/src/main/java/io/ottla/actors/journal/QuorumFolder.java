@@ -120,7 +120,7 @@ public record QuorumFolder(UUID directoryId, KnownVoters voters) {
 
     /** Whether the folder has set a journal aside since this time, because the cluster went back without it. */
     public static boolean wasOutdatedSince(Path folder, Instant time) {
-        File[] aside = folder.toFile().listFiles((unused, name) -> name.startsWith(OUTDATED));
+        File[] aside = folder.toFile().listFiles((_, name) -> name.startsWith(OUTDATED));
         return aside != null && Stream.of(aside).anyMatch(one -> one.lastModified() > time.toEpochMilli());
     }
 

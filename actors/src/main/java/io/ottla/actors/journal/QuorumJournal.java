@@ -118,7 +118,7 @@ public final class QuorumJournal implements Extension {
         // Reading a large journal may take long, so only a writer that does not react times out here.
         CompletableFuture<Done> accepted =
                 new CompletableFuture<Done>().orTimeout(ANSWER_WITHIN_SECONDS, TimeUnit.SECONDS);
-        accepted.whenComplete((unused, timeout) -> {
+        accepted.whenComplete((_, timeout) -> {
             if (timeout != null) {
                 done.completeExceptionally(timeout);
             }

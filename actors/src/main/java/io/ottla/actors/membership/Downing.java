@@ -214,7 +214,7 @@ final class Downing {
         return core.voters()
                 .map(voters -> cases.computeIfAbsent(
                         subject,
-                        unused -> new Case(new DowningCase(subject, voters, core.silence()::stretch), core.nowMs())));
+                        _ -> new Case(new DowningCase(subject, voters, core.silence()::stretch), core.nowMs())));
     }
 
     private void ask(Case about) {

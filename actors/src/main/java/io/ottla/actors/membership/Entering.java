@@ -127,7 +127,7 @@ final class Entering extends MembershipBehavior {
             return false;
         }
         Optional<String> refusal = recoveredAlone()
-                .filter(unused -> from.standing() == Standing.UP)
+                .filter(_ -> from.standing() == Standing.UP)
                 .flatMap(own -> RivalVoters.refusal(own, theirs, from.members()));
         refusal.ifPresent(this::refuseForGood);
         return refusal.isEmpty();
@@ -287,7 +287,7 @@ final class Entering extends MembershipBehavior {
         }
         core.standing(Standing.UP);
         core.timers().cancel(Membership.TICK);
-        recoveredAlone().flatMap(unused -> core.journal()).ifPresent(journal -> journal.peers(core.contacts()));
+        recoveredAlone().flatMap(_ -> core.journal()).ifPresent(journal -> journal.peers(core.contacts()));
         core.outcome().entered().complete(null);
         // An answer would let a node join whose id nobody has checked.
         MembershipProtocol.Hello news = new MembershipProtocol.Hello(core.status());

@@ -28,8 +28,7 @@ final class Reconnects {
             if (nowMs
                     >= dueMs.computeIfAbsent(
                             member,
-                            unused -> nowMs
-                                    + FIRST_AFTER_SILENCES * core.silence().ms())) {
+                            _ -> nowMs + FIRST_AFTER_SILENCES * core.silence().ms())) {
                 dueMs.put(member, nowMs + AGAIN_AFTER_SILENCES * core.silence().ms());
                 replace(member);
             }

@@ -29,7 +29,7 @@ public final class MetadataCache {
                 return CompletableFuture.completedFuture(value);
             }
             CompletableFuture<T> result = new CompletableFuture<>();
-            waiting.computeIfAbsent(sequenceNr, unused -> new ArrayList<>()).add(() -> result.complete(value));
+            waiting.computeIfAbsent(sequenceNr, _ -> new ArrayList<>()).add(() -> result.complete(value));
             return result;
         }
     }

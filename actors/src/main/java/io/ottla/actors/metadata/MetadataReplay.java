@@ -33,55 +33,51 @@ public final class MetadataReplay {
     /** The image after one event. */
     public static MetadataImage replay(MetadataImage image, MetadataEvent event) {
         Draft draft = new Draft(image);
-        if (event instanceof MetadataEvent.ControllerElected elected) {
-            draft.controllerId = elected.nodeId();
-            draft.controllerEpoch = elected.epoch();
-        } else if (event instanceof MetadataEvent.BrokerRegistered registered) {
-            draft.register(registered);
-        } else if (event instanceof MetadataEvent.BrokerlessRegistered registered) {
-            draft.register(registered);
-        } else if (event instanceof MetadataEvent.BrokerUnfenced unfenced) {
-            draft.broker(unfenced.id(), broker -> broker.withFenced(false));
-        } else if (event instanceof MetadataEvent.BrokerFenced fenced) {
-            draft.broker(fenced.id(), broker -> broker.withFenced(true));
-        } else if (event instanceof MetadataEvent.BrokerInControlledShutdown leaving) {
-            draft.broker(leaving.id(), BrokerImage::leaving);
-        } else if (event instanceof MetadataEvent.BrokerUnregistered unregistered) {
-            draft.unregister(unregistered.id());
-            draft.tiers = draft.tiers.withoutBroker(unregistered.id());
-        } else if (event instanceof MetadataEvent.TopicCreated created) {
-            draft.topics = draft.topics.with(created(created));
-        } else if (event instanceof MetadataEvent.TopicDeleted deleted) {
-            draft.delete(deleted.id());
-        } else if (event instanceof MetadataEvent.PartitionsAdded added) {
-            draft.change(added.topicId(), topic -> withPartitions(topic, added.assignments()));
-        } else if (event instanceof MetadataEvent.PartitionsChanged changed) {
-            byTopic(changed).forEach((topicId, changes) -> draft.change(topicId, topic -> topic.withChanges(changes)));
-        } else if (event instanceof MetadataEvent.ReplicationFactorChanged changed) {
-            draft.change(changed.topicId(), topic -> topic.withReplicationFactor(changed.replicationFactor()));
-        } else if (event instanceof MetadataEvent.MirrorChanged changed) {
-            draft.change(changed.topicId(), topic -> topic.withMirror(changed));
-        } else if (event instanceof MetadataEvent.FeatureChanged changed) {
-            draft.features = draft.features.plus(changed.name(), changed.level());
-        } else if (event instanceof MetadataEvent.ClusterLevelRaised raised) {
-            NewerMetadata.refuseLevel(raised.level());
-            draft.features = draft.features.plus(Feature.OTTLA_VERSION.key(), raised.level());
-        } else if (event instanceof MetadataEvent.LeaderEpochsSkipped skipped) {
-            image.topics()
-                    .all()
-                    .forEach(each -> draft.change(each.id(), topic -> topic.skipLeaderEpochs(skipped.count())));
-        } else if (event instanceof MetadataEvent.ConfigChanged changed) {
-            draft.configure(changed);
-        } else if (event instanceof MetadataEvent.SecurityChanged changed) {
-            draft.security = SecurityReplay.replay(draft.security, changed.change());
-        } else if (event instanceof MetadataEvent.TiersChanged changed) {
-            draft.tiers = draft.tiers.after(changed.changes());
-        } else if (event instanceof MetadataEvent.LeaderEpochRaised raised) {
-            draft.change(raised.topicId(), topic -> topic.withLeaderEpoch(raised.partitions(), raised.leaderEpoch()));
-        } else if (event instanceof MetadataEvent.ProducerIdsAllocated allocated) {
-            draft.nextProducerId = allocated.nextProducerId();
-        } else {
-            throw new IllegalStateException("event without a rule of replay: " + event);
+        switch (event) {
+            case MetadataEvent.ControllerElected elected -> {
+                draft.controllerId = elected.nodeId();
+                draft.controllerEpoch = elected.epoch();
+            }
+            case MetadataEvent.BrokerRegistered registered -> draft.register(registered);
+            case MetadataEvent.BrokerlessRegistered registered -> draft.register(registered);
+            case MetadataEvent.BrokerUnfenced unfenced ->
+                draft.broker(unfenced.id(), broker -> broker.withFenced(false));
+            case MetadataEvent.BrokerFenced fenced -> draft.broker(fenced.id(), broker -> broker.withFenced(true));
+            case MetadataEvent.BrokerInControlledShutdown leaving -> draft.broker(leaving.id(), BrokerImage::leaving);
+            case MetadataEvent.BrokerUnregistered unregistered -> {
+                draft.unregister(unregistered.id());
+                draft.tiers = draft.tiers.withoutBroker(unregistered.id());
+            }
+            case MetadataEvent.TopicCreated created -> draft.topics = draft.topics.with(created(created));
+            case MetadataEvent.TopicDeleted deleted -> draft.delete(deleted.id());
+            case MetadataEvent.PartitionsAdded added ->
+                draft.change(added.topicId(), topic -> withPartitions(topic, added.assignments()));
+            case MetadataEvent.PartitionsChanged changed ->
+                byTopic(changed)
+                        .forEach((topicId, changes) -> draft.change(topicId, topic -> topic.withChanges(changes)));
+            case MetadataEvent.ReplicationFactorChanged changed ->
+                draft.change(changed.topicId(), topic -> topic.withReplicationFactor(changed.replicationFactor()));
+            case MetadataEvent.MirrorChanged changed ->
+                draft.change(changed.topicId(), topic -> topic.withMirror(changed));
+            case MetadataEvent.FeatureChanged changed ->
+                draft.features = draft.features.plus(changed.name(), changed.level());
+            case MetadataEvent.ClusterLevelRaised raised -> {
+                NewerMetadata.refuseLevel(raised.level());
+                draft.features = draft.features.plus(Feature.OTTLA_VERSION.key(), raised.level());
+            }
+            case MetadataEvent.LeaderEpochsSkipped skipped ->
+                image.topics()
+                        .all()
+                        .forEach(each -> draft.change(each.id(), topic -> topic.skipLeaderEpochs(skipped.count())));
+            case MetadataEvent.ConfigChanged changed -> draft.configure(changed);
+            case MetadataEvent.SecurityChanged changed ->
+                draft.security = SecurityReplay.replay(draft.security, changed.change());
+            case MetadataEvent.TiersChanged changed -> draft.tiers = draft.tiers.after(changed.changes());
+            case MetadataEvent.LeaderEpochRaised raised ->
+                draft.change(
+                        raised.topicId(), topic -> topic.withLeaderEpoch(raised.partitions(), raised.leaderEpoch()));
+            case MetadataEvent.ProducerIdsAllocated allocated -> draft.nextProducerId = allocated.nextProducerId();
+            default -> throw new IllegalStateException("event without a rule of replay: " + event);
         }
         return draft.image();
     }
@@ -111,7 +107,7 @@ public final class MetadataReplay {
     private static Map<Uuid, List<PartitionChange>> byTopic(MetadataEvent.PartitionsChanged changed) {
         Map<Uuid, List<PartitionChange>> result = new LinkedHashMap<>();
         changed.changes()
-                .forEach(one -> result.computeIfAbsent(one.topicId(), unused -> new ArrayList<>())
+                .forEach(one -> result.computeIfAbsent(one.topicId(), _ -> new ArrayList<>())
                         .add(one));
         return result;
     }

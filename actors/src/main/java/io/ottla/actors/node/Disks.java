@@ -99,7 +99,7 @@ public final class Disks implements AutoCloseable {
         moves = DiskOfNode.pool(
                 "ottla-move",
                 moveThreads,
-                (unused, failure) -> LOG.error("moving a replica between log directories failed", failure));
+                (_, failure) -> LOG.error("moving a replica between log directories failed", failure));
         List<Deletion> second = SecondLogs.remove(directories);
         second.forEach(disks.get(0).threads().disk()::execute);
         for (DiskOfNode disk : disks) {

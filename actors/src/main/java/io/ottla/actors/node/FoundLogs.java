@@ -51,7 +51,7 @@ final class FoundLogs {
     static Optional<List<LogsOfTopic>> of(Map<TopicIdPartition, Integer> logs, List<Uuid> directories) {
         Map<Folder, List<Integer>> partitions = new HashMap<>();
         logs.forEach((id, directory) -> partitions
-                .computeIfAbsent(new Folder(directory, id.topicId()), unused -> new ArrayList<>())
+                .computeIfAbsent(new Folder(directory, id.topicId()), _ -> new ArrayList<>())
                 .add(id.partition()));
         return list(partitions, directories, MAX_BYTES);
     }

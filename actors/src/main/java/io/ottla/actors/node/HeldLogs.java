@@ -134,7 +134,7 @@ public final class HeldLogs implements AutoCloseable {
         if (cleanShutdownEpoch >= 0 && cleanShutdownEpoch < brokerEpoch) {
             log.warn("the log directories are older than this node's last run, and may lack records; check log.dirs");
         }
-        held = Optional.of(logs).filter(unused -> cleanShutdownEpoch < 0 || cleanShutdownEpoch == brokerEpoch);
+        held = Optional.of(logs).filter(_ -> cleanShutdownEpoch < 0 || cleanShutdownEpoch == brokerEpoch);
     }
 
     /** The logs that the node has had and should still have; empty if that is not known. */

@@ -136,7 +136,7 @@ final class LoadReporter {
                     rate = now.rateOf(view.log(), nowMs);
                 }
                 PartitionHandle.Future future = replica.future();
-                byTopic.computeIfAbsent(replica.id().topicId(), unused -> new ArrayList<>())
+                byTopic.computeIfAbsent(replica.id().topicId(), _ -> new ArrayList<>())
                         .add(new ReplicaLoad(
                                 replica.id().partition(),
                                 directory,

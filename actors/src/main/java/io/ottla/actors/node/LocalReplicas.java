@@ -329,7 +329,7 @@ final class LocalReplicas {
         boolean mirrored = topic.mirrorState().mirrored();
         for (PartitionImage partition : topic.partitions()) {
             if (partition.replicas().contains(nodeId)) {
-                Map<Integer, Replica> ofTopic = byTopic.computeIfAbsent(topic.id(), unused -> new HashMap<>());
+                Map<Integer, Replica> ofTopic = byTopic.computeIfAbsent(topic.id(), _ -> new HashMap<>());
                 Replica replica = ofTopic.get(partition.partition());
                 if (replica != null && replica.withoutLog && !missing.withholds(replica.handle.id(), partition)) {
                     delete(replica, true);

@@ -70,7 +70,7 @@ final class MaintenanceSchedule {
         if (now >= retentionDueMs) {
             retentionDueMs = after(now, settings.getLong("log.retention.check.interval.ms"));
             List<PartitionHandle> due = List.copyOf(replicas.all());
-            CompletionStage<?> unused = parts.partitions()
+            CompletionStage<?> _ = parts.partitions()
                     .unfinishedJobs()
                     .refresh()
                     .thenRun(() -> due.forEach(replica -> maintain(replica, time)));

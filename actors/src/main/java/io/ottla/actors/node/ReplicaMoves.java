@@ -68,7 +68,7 @@ final class ReplicaMoves {
         parts.disks()
                 .unfinishedMove(replica.id())
                 .ifPresent(left -> replica.tell(
-                        new Partition.Move(left.getKey().home(), pace, Optional.of(left.getValue()), unused -> {})));
+                        new Partition.Move(left.getKey().home(), pace, Optional.of(left.getValue()), _ -> {})));
     }
 
     /**

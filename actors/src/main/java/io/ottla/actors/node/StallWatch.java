@@ -68,7 +68,7 @@ final class StallWatch {
         }
         for (PartitionHandle replica : parts.partitions().all()) {
             if (!Collections.disjoint(stalled, replica.neededDirectories())) {
-                Ping ping = pings.computeIfAbsent(replica, unused -> new Ping());
+                Ping ping = pings.computeIfAbsent(replica, _ -> new Ping());
                 replica.setStalled(ping.look(replica, elapsedMs) >= STUCK_MS);
             }
         }
@@ -125,7 +125,7 @@ final class StallWatch {
         Map<Integer, Long> silent = parts.replication().leaders().silentLeaders();
         unreachedMs.keySet().retainAll(silent.keySet());
         silent.forEach((leader, sinceMs) ->
-                unreachedMs.merge(leader, 0L, (before, unused) -> Math.min(before + elapsedMs, nowMs - sinceMs)));
+                unreachedMs.merge(leader, 0L, (before, _) -> Math.min(before + elapsedMs, nowMs - sinceMs)));
         return unreachedFor(stallMs);
     }
 

@@ -107,7 +107,7 @@ final class Flushes {
         replica.host().tell(new Forced(log, ticket, failure));
         if (failure != null) {
             // The disk may have failed, so check it even if the replica has moved or closed meanwhile.
-            boolean unused = replica.suspect(directory, failure);
+            var _ = replica.suspect(directory, failure);
         }
     }
 

@@ -61,24 +61,17 @@ final class Following extends OnlineReplica {
 
     @Override
     Role handle(Partition.Command command) {
-        if (command instanceof Partition.FromLeader answer) {
-            return onFromLeader(answer);
-        } else if (command instanceof Flushes.Forced forced) {
-            return onForced(forced);
-        } else if (command instanceof Partition.Lead lead) {
-            return onLead(lead);
-        } else if (command instanceof Partition.Follow follow) {
-            return onFollow(follow);
-        } else if (command instanceof Partition.RoomChanged) {
-            return guarded(this::fetchOnceSafe);
-        } else if (command instanceof Partition.Configure configure) {
-            return onConfigure(configure);
-        } else if (command instanceof Partition.Maintain maintain) {
-            return onMaintain(maintain);
-        } else if (command instanceof ReplicaMove.Arrived arrived) {
-            return onArrived(arrived);
-        }
-        return onLogCommand(command);
+        return switch (command) {
+            case Partition.FromLeader answer -> onFromLeader(answer);
+            case Flushes.Forced forced -> onForced(forced);
+            case Partition.Lead lead -> onLead(lead);
+            case Partition.Follow follow -> onFollow(follow);
+            case Partition.RoomChanged _ -> guarded(this::fetchOnceSafe);
+            case Partition.Configure configure -> onConfigure(configure);
+            case Partition.Maintain maintain -> onMaintain(maintain);
+            case ReplicaMove.Arrived arrived -> onArrived(arrived);
+            default -> onLogCommand(command);
+        };
     }
 
     /** Leads from now on, if the epoch is new. */
@@ -141,6 +134,7 @@ final class Following extends OnlineReplica {
         owesFetch = false;
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the feed under way counts
     private Role onFromLeader(Partition.FromLeader answer) {
         if (answer.feed() != feed) {
             return this;

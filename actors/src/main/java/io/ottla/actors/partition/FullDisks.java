@@ -63,7 +63,7 @@ public final class FullDisks {
 
     /** A write to this directory was refused for lack of space. */
     void refused(ReplicaLocation home, boolean ofService, long nowMs) {
-        disks.computeIfAbsent(home.directory(), unused -> new Watched(home)).refused(ofService, nowMs);
+        disks.computeIfAbsent(home.directory(), _ -> new Watched(home)).refused(ofService, nowMs);
     }
 
     private final class Watched {

@@ -45,30 +45,20 @@ abstract class LeaderRole extends OnlineReplica {
 
     /** Carries out the commands that all leaders share. */
     final Role onLeaderCommand(Partition.Command command) {
-        if (command instanceof Flushes.Forced forced) {
-            return step(() -> leadership.forced(forced));
-        } else if (command instanceof Partition.FollowerLeft left) {
-            return step(() -> leadership.left(left));
-        } else if (command instanceof Partition.CheckFollowers || command instanceof Partition.RoomChanged) {
-            return step(leadership::check);
-        } else if (command instanceof Partition.IsrAnswered answered) {
-            return step(() -> leadership.answered(answered));
-        } else if (command instanceof Partition.Configure configure) {
-            return onConfigure(configure);
-        } else if (command instanceof Retry) {
-            return step(this::retry);
-        } else if (command instanceof Partition.Lead lead) {
-            return onLead(lead);
-        } else if (command instanceof Partition.Follow follow) {
-            return onFollow(follow);
-        } else if (command instanceof Partition.StopLeading stop) {
-            return onStopLeading(stop);
-        } else if (command instanceof Partition.Maintain maintain) {
-            return onMaintain(maintain);
-        } else if (command instanceof ReplicaMove.Arrived arrived) {
-            return onArrived(arrived);
-        }
-        return onLogCommand(command);
+        return switch (command) {
+            case Flushes.Forced forced -> step(() -> leadership.forced(forced));
+            case Partition.FollowerLeft left -> step(() -> leadership.left(left));
+            case Partition.CheckFollowers _, Partition.RoomChanged _ -> step(leadership::check);
+            case Partition.IsrAnswered answered -> step(() -> leadership.answered(answered));
+            case Partition.Configure configure -> onConfigure(configure);
+            case Retry _ -> step(this::retry);
+            case Partition.Lead lead -> onLead(lead);
+            case Partition.Follow follow -> onFollow(follow);
+            case Partition.StopLeading stop -> onStopLeading(stop);
+            case Partition.Maintain maintain -> onMaintain(maintain);
+            case ReplicaMove.Arrived arrived -> onArrived(arrived);
+            default -> onLogCommand(command);
+        };
     }
 
     /** Refuses any other command: it was meant for an earlier role, or is a write to a mirror. */

@@ -53,20 +53,15 @@ final class Leading extends LeaderRole {
 
     @Override
     Role handle(Partition.Command command) {
-        if (command instanceof Partition.Append append) {
-            return onAppend(append);
-        } else if (command instanceof Partition.FollowerFetched fetched) {
-            return onFollowerFetched(fetched);
-        } else if (command instanceof Partition.VerifyTransaction verify) {
-            return onVerifyTransaction(verify);
-        } else if (command instanceof Partition.TransactionVerified verified) {
-            return onTransactionVerified(verified);
-        } else if (command instanceof Partition.DeleteRecords delete) {
-            return onDeleteRecords(delete);
-        } else if (command instanceof Deletions.Overdue overdue) {
-            return onOverdue(overdue);
-        }
-        return onLeaderCommand(command);
+        return switch (command) {
+            case Partition.Append append -> onAppend(append);
+            case Partition.FollowerFetched fetched -> onFollowerFetched(fetched);
+            case Partition.VerifyTransaction verify -> onVerifyTransaction(verify);
+            case Partition.TransactionVerified verified -> onTransactionVerified(verified);
+            case Partition.DeleteRecords delete -> onDeleteRecords(delete);
+            case Deletions.Overdue overdue -> onOverdue(overdue);
+            default -> onLeaderCommand(command);
+        };
     }
 
     private Role onVerifyTransaction(Partition.VerifyTransaction verify) {

@@ -52,14 +52,12 @@ final class Mirroring extends LeaderRole {
 
     @Override
     Role handle(Partition.Command command) {
-        if (command instanceof Partition.FromSource from) {
-            return onFromSource(from);
-        } else if (command instanceof Partition.FollowerFetched fetched) {
-            return onFollowerFetched(fetched);
-        } else if (command instanceof Partition.Append append) {
-            return onAppend(append);
-        }
-        return onLeaderCommand(command);
+        return switch (command) {
+            case Partition.FromSource from -> onFromSource(from);
+            case Partition.FollowerFetched fetched -> onFollowerFetched(fetched);
+            case Partition.Append append -> onAppend(append);
+            default -> onLeaderCommand(command);
+        };
     }
 
     private Role onFromSource(Partition.FromSource from) {

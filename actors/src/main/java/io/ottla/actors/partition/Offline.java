@@ -91,16 +91,13 @@ final class Offline implements Role {
 
     @Override
     public Role receive(Partition.Command command) {
-        if (command instanceof OpenAgain) {
-            return onOpenAgain();
-        } else if (command instanceof Partition.FailDisk fail) {
-            return onFailDisk(fail);
-        } else if (command instanceof Partition.Close close) {
-            return onClose(close);
-        } else if (command instanceof Partition.Delete delete) {
-            return onDelete(delete);
-        }
-        return onAnythingElse(command);
+        return switch (command) {
+            case OpenAgain _ -> onOpenAgain();
+            case Partition.FailDisk fail -> onFailDisk(fail);
+            case Partition.Close close -> onClose(close);
+            case Partition.Delete delete -> onDelete(delete);
+            default -> onAnythingElse(command);
+        };
     }
 
     @Override

@@ -44,33 +44,24 @@ abstract class OnlineReplica implements Role {
     }
 
     final Role onLogCommand(Partition.Command command) {
-        if (command instanceof Partition.AwaitData await) {
-            return onAwaitData(await);
-        } else if (command instanceof Partition.DescribeProducers describe) {
-            return onDescribeProducers(describe);
-        } else if (command instanceof Partition.ExpireProducers expire) {
-            return onExpireProducers(expire);
-        } else if (command instanceof Partition.CheckForced asked) {
-            return onCheckForced(asked);
-        } else if (command instanceof Partition.Compaction step) {
-            return onCompaction(step);
-        } else if (command instanceof Partition.ApplyRepair repair) {
-            return onRepair(repair);
-        } else if (command instanceof Partition.Trim trim) {
-            return onTrim(trim);
-        } else if (command instanceof Partition.Move move) {
-            return onMove(move);
-        } else if (command instanceof ReplicaMove.Failed failed) {
-            log.relocation().failed(failed);
-            return this;
-        } else if (command instanceof Partition.FailDisk fail) {
-            return onFailDisk(fail);
-        } else if (command instanceof Partition.Delete delete) {
-            return onDelete(delete);
-        } else if (command instanceof Partition.Close close) {
-            return onClose(close);
-        }
-        return onOther(command);
+        return switch (command) {
+            case Partition.AwaitData await -> onAwaitData(await);
+            case Partition.DescribeProducers describe -> onDescribeProducers(describe);
+            case Partition.ExpireProducers expire -> onExpireProducers(expire);
+            case Partition.CheckForced asked -> onCheckForced(asked);
+            case Partition.Compaction step -> onCompaction(step);
+            case Partition.ApplyRepair repair -> onRepair(repair);
+            case Partition.Trim trim -> onTrim(trim);
+            case Partition.Move move -> onMove(move);
+            case ReplicaMove.Failed failed -> {
+                log.relocation().failed(failed);
+                yield this;
+            }
+            case Partition.FailDisk fail -> onFailDisk(fail);
+            case Partition.Delete delete -> onDelete(delete);
+            case Partition.Close close -> onClose(close);
+            default -> onOther(command);
+        };
     }
 
     private Role onAwaitData(Partition.AwaitData await) {
@@ -94,6 +85,7 @@ abstract class OnlineReplica implements Role {
         });
     }
 
+    @SuppressWarnings("ReferenceEquality") // a role that goes on returns itself
     private Role onCompaction(Partition.Compaction step) {
         Role after = guarded(() -> {
             log.compact(step);
@@ -105,6 +97,7 @@ abstract class OnlineReplica implements Role {
         return after;
     }
 
+    @SuppressWarnings("ReferenceEquality") // a role that goes on returns itself
     private Role onRepair(Partition.ApplyRepair repair) {
         Role after = guarded(() -> {
             boolean made = log.applyRepair(repair.change());
@@ -163,6 +156,7 @@ abstract class OnlineReplica implements Role {
         return RemovedReplica.after(last, done, replica, log, why);
     }
 
+    @SuppressWarnings("ReferenceEquality") // a role that goes on returns itself
     final Role guarded(Runnable work) {
         Role after = Offline.ifDiskFails(replica, log, () -> {
             work.run();

@@ -33,7 +33,7 @@ final class Opening implements Role {
         // and a transient read error loses nothing.
         boolean salvages = replica.wanted().role().orElse(null) instanceof Partition.Follow follow
                 && Losses.mayCutUnreadable(follow.partition(), replica.nodeId());
-        var unused = folderIsFree
+        var _ = folderIsFree
                 .thenApplyAsync(free -> replica.open(settings.log(), salvages), job -> replica.onDiskThread(0, job))
                 .whenComplete((log, failure) ->
                         replica.host().tell(log != null ? new Opened(log) : new OpenFailed(Stages.unwrap(failure))));

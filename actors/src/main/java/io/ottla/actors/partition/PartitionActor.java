@@ -94,8 +94,7 @@ public final class PartitionActor {
         return Behaviors.setup(context -> {
             ReplicaMachine machine = start.apply(new Host(context.getSelf(), context.getSystem(), clock));
             return Behaviors.receive(
-                    (unused, command) -> machine.receive(command) ? Behaviors.same() : Behaviors.stopped(),
-                    (unused, signal) -> {
+                    (_, command) -> machine.receive(command) ? Behaviors.same() : Behaviors.stopped(), (_, signal) -> {
                         if (signal instanceof PostStop) {
                             machine.stop();
                         }

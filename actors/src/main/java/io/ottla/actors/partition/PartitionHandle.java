@@ -331,6 +331,7 @@ public final class PartitionHandle {
     }
 
     /** Removes the listener. A notification that is under way may still reach it. */
+    @SuppressWarnings("ReferenceEquality") // a listener is removed by its identity
     public synchronized void unlisten(ViewListener listener) {
         listeners = Arrays.stream(listeners).filter(each -> each != listener).toArray(ViewListener[]::new);
     }

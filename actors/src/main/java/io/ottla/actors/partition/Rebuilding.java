@@ -87,30 +87,20 @@ final class Rebuilding extends OnlineReplica {
 
     @Override
     Role handle(Partition.Command command) {
-        if (command instanceof HandedOver answer) {
-            return onHandedOver(answer);
-        } else if (command instanceof LoadAnswered answer) {
-            return onLoadAnswered(answer);
-        } else if (command instanceof Overdue overdue) {
-            return onOverdue(overdue);
-        } else if (command instanceof Resume resume) {
-            return resume.paused() == this ? afterPause() : this;
-        } else if (command instanceof Partition.Lead lead) {
-            return onRole(lead.partition(), idle -> idle.onLead(lead));
-        } else if (command instanceof Partition.Follow follow) {
-            return onRole(follow.partition(), idle -> idle.onFollow(follow));
-        } else if (command instanceof Partition.StopLeading stop) {
-            return onStopLeading(stop);
-        } else if (command instanceof Partition.Configure configure) {
-            return onConfigure(configure);
-        } else if (command instanceof Partition.Maintain maintain) {
-            return change(() -> log.maintain(maintain.nowMs()));
-        } else if (command instanceof ReplicaMove.Arrived arrived) {
-            return change(() -> log.relocation().arrived(arrived));
-        } else if (command instanceof Flushes.Forced forced) {
-            return change(() -> log.flushes().ended(forced));
-        }
-        return onLogCommand(command);
+        return switch (command) {
+            case HandedOver answer -> onHandedOver(answer);
+            case LoadAnswered answer -> onLoadAnswered(answer);
+            case Overdue overdue -> onOverdue(overdue);
+            case Resume resume -> resume.paused() == this ? afterPause() : this;
+            case Partition.Lead lead -> onRole(lead.partition(), idle -> idle.onLead(lead));
+            case Partition.Follow follow -> onRole(follow.partition(), idle -> idle.onFollow(follow));
+            case Partition.StopLeading stop -> onStopLeading(stop);
+            case Partition.Configure configure -> onConfigure(configure);
+            case Partition.Maintain maintain -> change(() -> log.maintain(maintain.nowMs()));
+            case ReplicaMove.Arrived arrived -> change(() -> log.relocation().arrived(arrived));
+            case Flushes.Forced forced -> change(() -> log.flushes().ended(forced));
+            default -> onLogCommand(command);
+        };
     }
 
     private Need need() {
@@ -164,7 +154,7 @@ final class Rebuilding extends OnlineReplica {
         request = asked;
         replica.host()
                 .tellAfter(need == Need.SHORTCUT ? SHORTCUT_PATIENCE_MS : PATIENCE_MS, new Overdue(this, ++requests));
-        var unused = asked.whenComplete((answer, failure) -> {
+        var _ = asked.whenComplete((answer, failure) -> {
             handover.cancel(false);
             difference.cancel(false);
             replica.host().tell(new HandedOver(asked, tier.history(), failure));
@@ -179,9 +169,10 @@ final class Rebuilding extends OnlineReplica {
                         log.view().logEndOffset(),
                         continued ? -1 : log.tiered().epochBelow(load.end()));
         request = asked;
-        var unused = asked.whenComplete((answer, failure) -> replica.host().tell(new LoadAnswered(asked, failure)));
+        var _ = asked.whenComplete((answer, failure) -> replica.host().tell(new LoadAnswered(asked, failure)));
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the request under way counts
     private Role onLoadAnswered(LoadAnswered answer) {
         if (answer.request() != request) {
             return this;
@@ -217,6 +208,7 @@ final class Rebuilding extends OnlineReplica {
         return this;
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the request under way counts
     private Role onHandedOver(HandedOver answer) {
         if (answer.request() != request) {
             return this;

@@ -103,7 +103,7 @@ final class Relocation {
         replica.events().moved(replica.handle(), target.directory());
         replica.onDiskThread(0, target.directory()::checkpoint);
         failure.ifPresent(cause -> {
-            boolean unused = replica.suspect(from.directory(), cause);
+            var _ = replica.suspect(from.directory(), cause);
         });
     }
 

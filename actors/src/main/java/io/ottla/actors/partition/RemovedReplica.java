@@ -34,7 +34,7 @@ final class RemovedReplica implements Role {
         } catch (RuntimeException failure) {
             LOG.error("{}: cannot close or remove the log", replica.handle().id(), failure);
             log.abandon();
-            boolean unused = replica.suspect(replica.home().directory(), failure);
+            var _ = replica.suspect(replica.home().directory(), failure);
             replica.events().diskFailed(replica.handle(), failure);
         }
         done.complete(isDone);

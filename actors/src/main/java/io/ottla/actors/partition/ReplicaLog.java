@@ -454,7 +454,7 @@ final class ReplicaLog implements MirrorLog {
             deletion.ifPresent(files -> discard(List.of(files)));
             replace.reply().complete(deletion.isPresent());
         } else if (step instanceof Partition.CompactionFailed failed) {
-            boolean unused = replica.suspect(replica.home().directory(), failed.cause());
+            var _ = replica.suspect(replica.home().directory(), failed.cause());
         } else if (step instanceof Partition.FinishCompaction finish) {
             if (valid) {
                 log.finishCompaction(finish.compaction(), finish.endOffset());

@@ -216,7 +216,7 @@ final class ReplicaMove {
                 replica.handle().id(),
                 target.directory().path(),
                 failure);
-        boolean unused = replica.suspect(replica.home().directory(), failure);
+        var _ = replica.suspect(replica.home().directory(), failure);
         state = State.CANCELLED;
         pace.next(this::step);
         replica.handle().tell(new Failed(this, offset));

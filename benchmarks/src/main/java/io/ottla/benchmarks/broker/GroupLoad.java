@@ -203,7 +203,7 @@ public final class GroupLoad {
         in.readFully(frame);
         ByteBufferAccessor fields = new ByteBufferAccessor(ByteBuffer.wrap(frame));
         short headerVersion = ApiKeys.CONSUMER_GROUP_HEARTBEAT.responseHeaderVersion(VERSION);
-        ResponseHeaderData unused = new ResponseHeaderData(fields, headerVersion);
+        var _ = new ResponseHeaderData(fields, headerVersion);
         return new ConsumerGroupHeartbeatResponseData(fields, VERSION);
     }
 

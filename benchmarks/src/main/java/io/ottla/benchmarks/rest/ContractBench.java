@@ -77,7 +77,7 @@ public final class ContractBench {
             long begin = System.nanoTime();
             long records = 0;
             for (; System.nanoTime() - begin < time.toNanos(); records++) {
-                var unused = producer.send(record, (stored, refusal) -> failure.compareAndSet(null, refusal));
+                var _ = producer.send(record, (stored, refusal) -> failure.compareAndSet(null, refusal));
             }
             producer.flush();
             cost = new Cost(

@@ -109,7 +109,7 @@ public final class FanOut implements AutoCloseable {
     private void produce(int records, int perSecond) {
         long start = System.nanoTime();
         long apart = Duration.ofSeconds(1).toNanos() / perSecond;
-        var unused = CompletableFuture.runAsync(() -> {
+        var _ = CompletableFuture.runAsync(() -> {
             for (int sent = 0; sent < records; sent++) {
                 LockSupport.parkNanos(start + sent * apart - System.nanoTime());
                 var acknowledged = producer.send(new ProducerRecord<>(TOPIC, VALUE));

@@ -87,7 +87,7 @@ public final class HttpQueues {
 
     private double jobsPerSecond(int backlog, int atOnce) throws Exception {
         for (int job = 0; job < backlog; job++) {
-            var unused = producer.send(new ProducerRecord<>(TOPIC, VALUE));
+            var _ = producer.send(new ProducerRecord<>(TOPIC, VALUE));
         }
         producer.flush();
         AtomicInteger left = new AtomicInteger(backlog);
@@ -114,7 +114,7 @@ public final class HttpQueues {
                 Future<List<String>> waiting = threads.submit(() -> lease(connection, 1, 20_000));
                 Thread.sleep(3);
                 long sent = System.nanoTime();
-                var unused = producer.send(new ProducerRecord<>(TOPIC, VALUE));
+                var _ = producer.send(new ProducerRecord<>(TOPIC, VALUE));
                 List<String> receipts = waiting.get();
                 nanos.add(System.nanoTime() - sent);
                 accept(connection, receipts);

@@ -28,8 +28,7 @@ public final class ReaderSchemas {
         // The latest schema is cached. Reading a newer record with it would drop that record's new fields.
         boolean outdated = !context.writerSchemas().selectsByMetadata()
                 && !latest.schema().equals(written)
-                && versions.get(List.of(subject, written), unused -> version(context, subject, written))
-                        > latest.version();
+                && versions.get(List.of(subject, written), _ -> version(context, subject, written)) > latest.version();
         return outdated ? written : latest.schema();
     }
 

@@ -86,7 +86,7 @@ public abstract class RegistryConverter<S, V> implements Converter {
     private S target(Schema schema) {
         var known = last;
         if (known == null || known.getKey() != schema) {
-            known = Map.entry(schema, translated.get(schema, unused -> translate(schema, options)));
+            known = Map.entry(schema, translated.get(schema, _ -> translate(schema, options)));
             last = known;
         }
         return known.getValue();

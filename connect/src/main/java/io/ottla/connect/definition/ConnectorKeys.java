@@ -252,7 +252,7 @@ public final class ConnectorKeys {
             patterns.forEach(pattern -> checkPatterns(name, pattern));
         } else if (value instanceof String pattern) {
             try {
-                var unused = Pattern.compile(pattern);
+                var _ = Pattern.compile(pattern);
             } catch (PatternSyntaxException e) {
                 throw new ConfigException(name, value, "not a regular expression: " + e.getDescription());
             }

@@ -126,7 +126,7 @@ public final class DelegatedLogin implements AutoCloseable {
     public synchronized void close() {
         OPEN.remove(id);
         if (child != null) {
-            var unused = child.stop();
+            var _ = child.stop();
         }
     }
 }

@@ -103,7 +103,7 @@ public final class ConnectorOwners {
         return assignments.stream()
                 .map(one -> one.withConnectorConfig(configs.computeIfAbsent(
                         List.<Object>of(one.unit().connector(), one.version()),
-                        unused -> withLogin(one.unit().connector(), one.connectorConfig()))))
+                        _ -> withLogin(one.unit().connector(), one.connectorConfig()))))
                 .toList();
     }
 

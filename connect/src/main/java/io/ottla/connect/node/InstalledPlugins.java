@@ -53,7 +53,7 @@ public final class InstalledPlugins {
     /** Forgets a plugin that has been removed. A look-up reads the folders only for one that is missing. */
     void noticeRemovals() {
         if (Threads.nowMs() - scannedMs >= RESCAN_MS) {
-            var unused = refreshed();
+            var _ = refreshed();
         }
     }
 
@@ -81,7 +81,7 @@ public final class InstalledPlugins {
     /** A search for a missing class opens every jar, so its result is kept until an archive changes. */
     private synchronized Optional<PluginInfo> lookUp(Query query) {
         PluginIndex current = refreshed();
-        return found.computeIfAbsent(query, unused -> {
+        return found.computeIfAbsent(query, _ -> {
             try {
                 return Optional.of(current.find(query.kinds(), query.name(), query.range(), List.of()));
             } catch (ConnectException notInstalled) {

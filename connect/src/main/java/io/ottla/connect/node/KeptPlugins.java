@@ -34,7 +34,7 @@ final class KeptPlugins {
             Choice known = choices.get(connector.name());
             boolean current = known != null && known.occasion().equals(occasion);
             if (!current && !scanned) {
-                var unused = abilities.plugins().refreshed();
+                var _ = abilities.plugins().refreshed();
                 scanned = true;
             }
             // A plugin that was missing may have been installed since.

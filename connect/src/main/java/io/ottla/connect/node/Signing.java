@@ -39,7 +39,7 @@ record Signing(
     /** Begins the checks once any node has signed all connectors, and this one has read that. Blocks. */
     void checkIfSigned(InternalTopics topics) {
         if (!admission.checksSignatures() && !isForeign.getAsBoolean() && cluster.isSigned(topic)) {
-            var unused = topics.currentConfigs();
+            var _ = topics.currentConfigs();
             admission.checkSignatures();
         }
     }

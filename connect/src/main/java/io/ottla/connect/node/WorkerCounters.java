@@ -34,8 +34,8 @@ final class WorkerCounters {
     synchronized Map<String, Double> values() {
         Map<String, Double> values = new HashMap<>(totals);
         for (String kind : List.of("connector-startup-", "task-startup-")) {
-            double successes = values.computeIfAbsent(kind + "success-total", unused -> 0.0);
-            double failures = values.computeIfAbsent(kind + "failure-total", unused -> 0.0);
+            double successes = values.computeIfAbsent(kind + "success-total", _ -> 0.0);
+            double failures = values.computeIfAbsent(kind + "failure-total", _ -> 0.0);
             values.put(kind + "attempts-total", successes + failures);
             values.put(kind + "success-percentage", successes / Math.max(1, successes + failures));
             values.put(kind + "failure-percentage", failures / Math.max(1, successes + failures));

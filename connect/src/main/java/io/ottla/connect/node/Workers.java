@@ -157,8 +157,7 @@ public final class Workers {
         shared.reap()
                 .filter(name -> isolated.size() < MAX_ISOLATED)
                 .ifPresent(name -> isolated.computeIfAbsent(
-                                name,
-                                unused -> new WorkerSlot(() -> launcher.launch(false), new Backoff(1_000, 60_000)))
+                                name, _ -> new WorkerSlot(() -> launcher.launch(false), new Backoff(1_000, 60_000)))
                         .inheritExits(shared, isolationDelayMs));
     }
 

@@ -46,7 +46,7 @@ final class OffsetTable implements TopicState.Builder {
             }
             requireFlat(key.get(1));
             requireFlat(parse(record.value()));
-            Map<String, byte[]> known = spellings.computeIfAbsent(key, unused -> new LinkedHashMap<>());
+            Map<String, byte[]> known = spellings.computeIfAbsent(key, _ -> new LinkedHashMap<>());
             String spelling = new String(record.key(), UTF_8);
             known.remove(spelling);
             if (record.value() != null) {

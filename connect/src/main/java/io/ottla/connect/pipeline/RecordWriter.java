@@ -112,7 +112,7 @@ public final class RecordWriter {
             producer.flush();
             topics.clear();
         }
-        return topics.computeIfAbsent(name, unused -> new Topic());
+        return topics.computeIfAbsent(name, _ -> new Topic());
     }
 
     private boolean exceedsLimit(String name, long bytes) {

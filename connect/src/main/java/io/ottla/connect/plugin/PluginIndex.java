@@ -100,7 +100,7 @@ public final class PluginIndex {
                         || range.isBlank()
                         || range.equals("latest")
                         || parse(range.strip()).containsVersion(version(plugin)))
-                .max(Comparator.comparing((PluginInfo plugin) -> preference(plugin.location(), preferred))
+                .max(Comparator.comparingInt((PluginInfo plugin) -> preference(plugin.location(), preferred))
                         .thenComparing(PluginIndex::version))
                 .orElseThrow(() -> new ConnectException(name + " has no version " + range + "; use one of "
                         + named.stream().map(PluginInfo::version).toList()));

@@ -81,7 +81,7 @@ public final class ConnectMetrics implements MultiCollector {
 
         void addStall(Unit unit, Status status) {
             String task = unit.hasTask() ? Integer.toString(unit.task()) : "connector";
-            families.computeIfAbsent("ottla_connect_stalled_seconds", unused -> new HashMap<>())
+            families.computeIfAbsent("ottla_connect_stalled_seconds", _ -> new HashMap<>())
                     .put(
                             Labels.of("connector", unit.connector(), "task", task),
                             status.stall()
@@ -95,11 +95,11 @@ public final class ConnectMetrics implements MultiCollector {
             Labels labels = Labels.of(
                     List.copyOf(bean.labels().keySet()),
                     List.copyOf(bean.labels().values()));
-            families.computeIfAbsent(name, unused -> new HashMap<>()).merge(labels, bean.value(), Double::sum);
+            families.computeIfAbsent(name, _ -> new HashMap<>()).merge(labels, bean.value(), Double::sum);
         }
 
         private void add(String name, Labels labels, double value) {
-            families.computeIfAbsent("kafka_connect_" + name.replace('-', '_'), unused -> new HashMap<>())
+            families.computeIfAbsent("kafka_connect_" + name.replace('-', '_'), _ -> new HashMap<>())
                     .merge(labels, value, Double::sum);
         }
 

@@ -38,9 +38,9 @@ public final class ConnectPart implements Part {
     @Override
     public void check(AbstractConfig settings) {
         if (ConnectSettingGroup.isConfigured(settings)) {
-            var unused = new ConnectSettings(settings, Map.of(), Path.of(""));
+            var _ = new ConnectSettings(settings, Map.of(), Path.of(""));
         } else {
-            var unused = ConnectSettingGroup.password(settings);
+            var _ = ConnectSettingGroup.password(settings);
         }
     }
 

@@ -93,7 +93,7 @@ public record Status(State state, @Nullable String trace, String version, Map<St
         return edited(fields -> {
             number(RECORD_AGE_MS).ifPresent(age -> fields.put(RECORD_AGE_MS, Long.toString(age + millis)));
             number(CALL_MS)
-                    .filter(unused -> fields.containsKey(CALL))
+                    .filter(_ -> fields.containsKey(CALL))
                     .ifPresent(age -> fields.put(CALL_MS, Long.toString(age + millis)));
         });
     }

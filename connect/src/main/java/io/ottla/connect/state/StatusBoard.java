@@ -52,7 +52,7 @@ public final class StatusBoard {
             boolean own = owner.equals(Optional.of(self));
             if (!own && suspension.isEmpty() && topic.reported(unit, owner).isPresent()) {
                 watches.remove(unit);
-                topic.stall(unit).ifPresent(unused -> watch(unit));
+                topic.stall(unit).ifPresent(_ -> watch(unit));
                 continue;
             }
             UnitWatch watch = watch(unit);
@@ -81,7 +81,7 @@ public final class StatusBoard {
 
     /** A stall that the unit's last owner has published goes on until the unit makes progress. */
     private UnitWatch watch(Unit unit) {
-        return watches.computeIfAbsent(unit, unused -> {
+        return watches.computeIfAbsent(unit, _ -> {
             UnitWatch watch = new UnitWatch();
             topic.stall(unit).ifPresent(stall -> watch.blocked(stall.reason(), stall.sinceMs()));
             return watch;

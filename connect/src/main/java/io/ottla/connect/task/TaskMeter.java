@@ -203,7 +203,7 @@ public final class TaskMeter {
     }
 
     private Samples of(Measure measure) {
-        return samples.computeIfAbsent(measure, unused -> new Samples());
+        return samples.computeIfAbsent(measure, _ -> new Samples());
     }
 
     private long ageMs() {

@@ -77,7 +77,7 @@ abstract class ControlledRun implements Run, RunControl {
             }
             while (!resources.isEmpty()) {
                 // A pending interrupt would make the next client skip its cleanup.
-                var unused = Thread.interrupted();
+                var _ = Thread.interrupted();
                 Utils.closeQuietly(resources.pop(), "a resource of connector " + connector);
             }
         }

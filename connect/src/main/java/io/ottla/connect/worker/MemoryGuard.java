@@ -92,13 +92,13 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
         Map<Long, ConnectorThreads> owners = new HashMap<>();
         for (int at = 0; at < count; at++) {
             if (threads[at].getThreadGroup() instanceof ConnectorThreads group) {
-                owners.put(threads[at].getId(), group);
+                owners.put(threads[at].threadId(), group);
             }
         }
         return owners;
     }
 
-    /** Java 17 never collects a thread group, so groups are reused and their number is limited. */
+    /** A connector keeps its group, which outlives its threads. Their number is limited. */
     ThreadGroup groupOf(String connector) {
         return groups.size() < MAX_GROUPS ? groups.computeIfAbsent(connector, ConnectorThreads::new) : Threads.SHARED;
     }

@@ -59,7 +59,7 @@ record GroupDelays(Backend backend) {
     private static Map<String, Long> ages(RangeReader reader, Map<TopicPartition, Range> unread) {
         Map<String, Long> ages = new TreeMap<>();
         long deadline = System.nanoTime() + LIMIT.toNanos();
-        var unused = reader.read(
+        var _ = reader.read(
                 unread,
                 first -> {
                     if (first.timestamp() >= 0) {

@@ -171,7 +171,7 @@ record RecordAccess(Backend backend) {
             long headers = Stream.of(record.headers().toArray())
                     .mapToLong(header -> header.value() == null ? 0 : header.value().length)
                     .sum();
-            long unused = charge(
+            var _ = charge(
                     call, headers + Math.max(0, sent.serializedKeySize()) + Math.max(0, sent.serializedValueSize()));
             return sent;
         } catch (ExecutionException e) {

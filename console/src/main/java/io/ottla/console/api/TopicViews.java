@@ -199,7 +199,7 @@ record TopicViews(Backend backend) {
                 .map(TopicViews::setting)
                 .sorted(Comparator.comparing(SettingRow::overridden)
                         .reversed()
-                        .thenComparing(row -> USUAL.contains(row.name()) ? USUAL.indexOf(row.name()) : USUAL.size())
+                        .thenComparingInt(row -> USUAL.contains(row.name()) ? USUAL.indexOf(row.name()) : USUAL.size())
                         .thenComparing(SettingRow::name))
                 .toList();
         List<String> warnings = rows.stream()

@@ -115,7 +115,7 @@ public final class ClusterMonitor {
         long nowMs = sample.timeMs();
         sample.nodes()
                 .forEach((id, node) -> trafficByNode
-                        .computeIfAbsent(id, unused -> new TrafficHistory())
+                        .computeIfAbsent(id, _ -> new TrafficHistory())
                         .copy(nowMs, node));
         trafficByNode.values().removeIf(history -> history.readings(nowMs).isEmpty());
         traffic = TrafficHistory.sum(nowMs, trafficByNode.values());

@@ -37,7 +37,7 @@ public final class LagHistory {
         lags.forEach(lag -> current.put(new Series(lag.group(), lag.topic(), lag.partition()), lag.records()));
         Set<Series> kept = current.keySet().stream().limit(MAX_SERIES).collect(Collectors.toSet());
         kept.forEach(series -> values.computeIfAbsent(
-                series, unused -> LongStream.generate(() -> ABSENT).limit(STEPS).toArray()));
+                series, _ -> LongStream.generate(() -> ABSENT).limit(STEPS).toArray()));
         if (values.size() > MAX_SERIES) {
             values.keySet().retainAll(kept);
         }

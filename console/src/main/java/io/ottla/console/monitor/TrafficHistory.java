@@ -95,7 +95,7 @@ public final class TrafficHistory {
                 long[] before = counters(Objects.requireNonNull(last).totals());
                 long[] after = counters(reading.totals());
                 for (long covered = lastStep + 1; covered <= step; covered++) {
-                    double[] sum = sums.computeIfAbsent(covered, unused -> new double[after.length]);
+                    double[] sum = sums.computeIfAbsent(covered, _ -> new double[after.length]);
                     Arrays.setAll(sum, at -> sum[at] + Math.max(0, after[at] - before[at]) * 1000.0 / spanMs);
                 }
             }

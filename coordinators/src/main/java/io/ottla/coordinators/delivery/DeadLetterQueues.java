@@ -84,7 +84,7 @@ final class DeadLetterQueues {
         // A client was first, perhaps only by asking for the name. Its settings would let the letters expire.
         ConfigChange change =
                 new ConfigChange(ConfigResource.topic(topic), LetterTopicSettings.replacing(present, wanted));
-        CompletionStage<?> unused = context.controller()
+        CompletionStage<?> _ = context.controller()
                 .alterConfigs(List.of(change), false, PATIENCE)
                 .thenAccept(altered -> altered.results().forEach(result -> refused.accept(result.message())));
         return Optional.of("it lacks the settings of a topic for dead letters");
@@ -103,7 +103,7 @@ final class DeadLetterQueues {
 
     private void create(NewTopic wanted, Consumer<String> refused) {
         AuditLog.Author node = new AuditLog.Author("Node:" + context.node().nodeId(), "dead letters");
-        CompletionStage<?> unused = context.controller()
+        CompletionStage<?> _ = context.controller()
                 .createAutomatically(node, List.of(wanted), PATIENCE)
                 .thenAccept(changed -> changed.results().forEach(result -> refused.accept(result.message())));
     }

@@ -12,7 +12,7 @@ public final class NamedCounters {
 
     /** The counters of a name, which begin at 0. */
     public synchronized ShareCounters of(String name) {
-        ShareCounters found = counters.computeIfAbsent(name, unused -> new ShareCounters());
+        ShareCounters found = counters.computeIfAbsent(name, _ -> new ShareCounters());
         if (counters.size() > MAX_NAMES) {
             counters.remove(counters.keySet().iterator().next());
         }

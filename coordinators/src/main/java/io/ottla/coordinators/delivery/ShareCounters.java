@@ -52,6 +52,6 @@ public final class ShareCounters {
     }
 
     private LongAdder of(Enum<?> what) {
-        return counts.computeIfAbsent(what, unused -> new LongAdder());
+        return counts.computeIfAbsent(what, _ -> new LongAdder());
     }
 }

@@ -197,7 +197,7 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
                         .ifPresent(verdict -> shared.counters().add(verdict, 1));
             }
         }
-        var unused = stored.thenAccept(
+        var _ = stored.thenAccept(
                 receipt -> message.reply().complete(new ShareDelivery.Leased(receipt.error(), answers)));
     }
 

@@ -80,12 +80,12 @@ public final class LogStarts implements OlderOffsets {
             topics.topic(partition.topic())
                     .flatMap(topic -> topic.partition(partition.partition()))
                     .filter(PartitionImage::hasLeader)
-                    .ifPresent(found -> byLeader.computeIfAbsent(found.leader(), unused -> new HashSet<>())
+                    .ifPresent(found -> byLeader.computeIfAbsent(found.leader(), _ -> new HashSet<>())
                             .add(partition));
         }
         byLeader.forEach((leader, partitions) -> {
             // Without an answer the offsets stay, and the next expiry asks again.
-            var unused = leaders.apply(leader, partitions)
+            var _ = leaders.apply(leader, partitions)
                     .thenAccept(starts -> starts.forEach((partition, offset) ->
                             topics.topic(partition.topic()).ifPresent(topic -> note(topic, partition, offset))));
         });

@@ -80,7 +80,7 @@ final class MetadataTopics implements TopicsView {
     }
 
     private TopicFacts facts(TopicImage topic) {
-        return known.computeIfAbsent(topic.id(), unused -> read(topic));
+        return known.computeIfAbsent(topic.id(), _ -> read(topic));
     }
 
     private TopicFacts read(TopicImage topic) {

@@ -119,7 +119,7 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
         // A shard that fails cannot say so itself.
         getContext().watchWith(shard, new TermOver(handle, shard));
         terms.put(partition, term);
-        paces.computeIfAbsent(partition, unused -> new RestartPace())
+        paces.computeIfAbsent(partition, _ -> new RestartPace())
                 .begun(moments.now().steadyMs());
         shards.put(partition, shard);
         HeldCommands held = early.remove(partition);
@@ -150,7 +150,7 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
             terms.remove(partition);
             memory.end(partition);
             shards.remove(partition);
-            long pauseMs = paces.computeIfAbsent(partition, unused -> new RestartPace())
+            long pauseMs = paces.computeIfAbsent(partition, _ -> new RestartPace())
                     .pauseMs(moments.now().steadyMs());
             timers.startSingleTimer(new StartAgain(over.partition()), Duration.ofMillis(pauseMs));
         }

@@ -197,6 +197,7 @@ final class HostedEntities {
     }
 
     /** An actor says that its entity is idle. */
+    @SuppressWarnings("ReferenceEquality") // the constant stands for no form
     void isIdle(CoordinatorShard.Idle said) {
         Hosted entity = hosted.get(said.id());
         if (entity == null || !entity.actor.equals(said.actor())) {

@@ -29,6 +29,7 @@ final class IdleEntities {
     }
 
     /** Keeps the small form of an entity in the place of the full one, which {@code charge} paid for. */
+    @SuppressWarnings("ReferenceEquality") // the constant stands for no form
     void put(String id, IdleEntity form, Charge charge) {
         charge.close();
         if (form != IdleEntity.NOTHING) {

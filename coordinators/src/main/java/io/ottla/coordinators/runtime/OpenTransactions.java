@@ -13,7 +13,7 @@ final class OpenTransactions {
     /** Notes a record that is committed to the log. */
     void note(CoordinatorRecord record) {
         record.writtenIn()
-                .ifPresent(producer -> entities.computeIfAbsent(producer.id(), unused -> new HashSet<>())
+                .ifPresent(producer -> entities.computeIfAbsent(producer.id(), _ -> new HashSet<>())
                         .add(record.entityId()));
     }
 

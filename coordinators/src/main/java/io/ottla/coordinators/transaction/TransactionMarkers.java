@@ -82,7 +82,7 @@ public final class TransactionMarkers {
                 write(partition, end, error -> answer.accept(partition, error));
             } else {
                 elsewhere
-                        .computeIfAbsent(led.leader(), unused -> new HashMap<>())
+                        .computeIfAbsent(led.leader(), _ -> new HashMap<>())
                         .put(partition, new MarkerAttempt(sender, failedSoFar, led.leaderEpoch()));
             }
         }

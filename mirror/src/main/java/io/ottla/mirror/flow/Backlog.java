@@ -84,7 +84,7 @@ final class Backlog {
 
     /** Adds a task. Until it works, it is unknown whether it has work. */
     synchronized void expect(String task, long nowMs) {
-        tasks.computeIfAbsent(task, unused -> new Task()).workedMs = nowMs;
+        tasks.computeIfAbsent(task, _ -> new Task()).workedMs = nowMs;
     }
 
     /** Says what a task is about to wait for, such as "waits for east". */
@@ -107,7 +107,7 @@ final class Backlog {
                 .toList();
         gone.forEach(partitions::remove);
         for (TopicPartition partition : owned) {
-            Partition state = partitions.computeIfAbsent(partition, unused -> new Partition());
+            Partition state = partitions.computeIfAbsent(partition, _ -> new Partition());
             state.task = task;
             if (state.end == UNKNOWN) {
                 state.rule.waiting(nowMs);

@@ -151,7 +151,7 @@ final class CheckpointJob extends FlowJob {
             histories.remove(sync.getKey());
         }
         histories
-                .computeIfAbsent(sync.getKey(), unused -> new OffsetHistory(SYNCS_PER_PARTITION))
+                .computeIfAbsent(sync.getKey(), _ -> new OffsetHistory(SYNCS_PER_PARTITION))
                 .add(sync.getValue());
     }
 

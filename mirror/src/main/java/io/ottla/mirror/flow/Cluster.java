@@ -104,7 +104,7 @@ final class Cluster implements AutoCloseable {
         boolean likeAdmin = !kind.equals("admin")
                 && given.equals(settings.client(alias, "admin").get(BOOTSTRAP));
         String brokers = likeAdmin ? runningBrokers().orElse(given) : given;
-        return byKind.computeIfAbsent(kind + " " + brokers, unused -> new ClusterClients(brokers, client));
+        return byKind.computeIfAbsent(kind + " " + brokers, _ -> new ClusterClients(brokers, client));
     }
 
     /** A new client that begins with a hung broker waits for a whole request time-out. So it begins with those that the cluster names. */

@@ -49,7 +49,7 @@ final class CopyStream implements AutoCloseable {
         FlowSettings settings = plan.flow().settings();
         int rate = settings.number("ottla.bytes.per.second", 0);
         var chunks = Source.repeat(reader)
-                .takeWhile(unused -> !plan.topicIds().isEmpty())
+                .takeWhile(_ -> !plan.topicIds().isEmpty())
                 .map(open -> {
                     plan.flow().usePlugins();
                     return open.poll(rate > 0 ? rate : Integer.MAX_VALUE);
@@ -72,7 +72,7 @@ final class CopyStream implements AutoCloseable {
                 .map(writer::prepare)
                 .via(stop.flow())
                 .async(BLOCKING, 1)
-                .fold(Done.getInstance(), (unused, batch) -> {
+                .fold(Done.getInstance(), (_, batch) -> {
                     plan.flow().usePlugins();
                     writer.write(batch);
                     return Done.getInstance();

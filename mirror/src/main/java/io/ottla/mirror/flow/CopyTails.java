@@ -135,7 +135,7 @@ final class CopyTails implements AutoCloseable {
             try (TopicState topic = cluster.reader(flow.rules().syncTopic(), record -> {
                 var sync = MirrorRecords.readSync(record);
                 histories
-                        .computeIfAbsent(sync.getKey(), unused -> new OffsetHistory(SYNCS_PER_PARTITION))
+                        .computeIfAbsent(sync.getKey(), _ -> new OffsetHistory(SYNCS_PER_PARTITION))
                         .add(sync.getValue());
             })) {
                 topic.readToEnd(cluster.admin());

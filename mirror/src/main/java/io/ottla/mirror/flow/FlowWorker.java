@@ -40,7 +40,7 @@ public final class FlowWorker {
         this.node = node;
         worker = node.worker(MirrorProcess.class, settings);
         worker.keepTelling(() -> MirrorProcess.news(node.facts().lostLeaders()));
-        var unused = worker.address();
+        var _ = worker.address();
         try {
             MirrorFile.flows(
                             MirrorFile.read(Path.of(settings.getOrDefault(MirrorProcess.FILE, ""))),

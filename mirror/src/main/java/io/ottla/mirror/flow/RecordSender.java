@@ -111,7 +111,7 @@ final class RecordSender {
             previousBytes = bytes;
             throwFailure();
             long upstream = record.offset();
-            var unused = producer.send(copy, (written, error) -> {
+            var _ = producer.send(copy, (written, error) -> {
                 if (error != null) {
                     failed(partition, upstream, error);
                 } else if (written.hasOffset()

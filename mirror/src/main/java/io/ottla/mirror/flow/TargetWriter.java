@@ -123,8 +123,7 @@ final class TargetWriter {
         pending.originals().await();
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch = new HashMap<>();
         for (SourceReader.Chunk chunk : pending.chunks()) {
-            batch.computeIfAbsent(chunk.partition(), unused -> new ArrayList<>())
-                    .addAll(chunk.records());
+            batch.computeIfAbsent(chunk.partition(), _ -> new ArrayList<>()).addAll(chunk.records());
         }
         checkCopies(batch.keySet());
         if (!writeAll(batch)) {

@@ -37,7 +37,7 @@ public record Swap(Link link, LinkAdmin source, LinkAdmin target) {
 
     /** Throws unless the source can follow this cluster. Returns the refusals of single topics. */
     public Map<String, KafkaException> check(Collection<String> topics) {
-        String unused = linkBack();
+        var _ = linkBack();
         return source.act(MirrorAction.FREEZE, topics, true);
     }
 

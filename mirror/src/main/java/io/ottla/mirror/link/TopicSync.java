@@ -266,7 +266,7 @@ public final class TopicSync {
                             + "): remove the cause, or name the setting in ottla.mirror.keep");
         });
         switches.values().removeIf(List::isEmpty);
-        var unused = target.alter("", switches, false).failures();
+        var _ = target.alter("", switches, false).failures();
     }
 
     private static Map<String, String> partitionCount(TopicDescription original) {

@@ -26,7 +26,7 @@ final class OffsetBarrier {
         }
         waiting.values().removeIf(CompletableFuture::isDone);
         return waiting.computeIfAbsent(
-                offset, unused -> new CompletableFuture<Void>().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS));
+                offset, _ -> new CompletableFuture<Void>().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     /** Blocks until all records below the offset were read. Returns false if the reader makes no progress for the timeout. */

@@ -31,12 +31,12 @@ public final class WorkMeters {
      * @param used reads the counter on any thread. It takes no lock, and holds no reference to the counter
      */
     public <T> Meter<T> meter(HeapShare share, long mostBytes, T counter, ToLongFunction<T> used) {
-        return add(new Meter<>(share, mostBytes / FLOOR_DIVISOR, mostBytes, counter, used, unused -> {}));
+        return add(new Meter<>(share, mostBytes / FLOOR_DIVISOR, mostBytes, counter, used, _ -> {}));
     }
 
     /** Like {@link #meter}, for work that keeps its most however full the heap is. Logins do, so that an operator always gets in. */
     public <T> void watch(HeapShare share, long mostBytes, T counter, ToLongFunction<T> used) {
-        add(new Meter<>(share, mostBytes, mostBytes, counter, used, unused -> {}));
+        add(new Meter<>(share, mostBytes, mostBytes, counter, used, _ -> {}));
     }
 
     /** Counts a cache from now on. {@code trim} evicts what exceeds the meter's limit. */

@@ -199,7 +199,7 @@ public final class FramedData {
             lookups = new LruCache<>(CACHED_LOOKUPS);
             cachedChars = 0;
         }
-        return lookups.get(List.of(subject, name), unused -> lookUp(ask));
+        return lookups.get(List.of(subject, name), _ -> lookUp(ask));
     }
 
     private Lookup lookUp(Supplier<Lookup> ask) {

@@ -31,7 +31,7 @@ final class EvictionOrder {
         for (Footprint one : connections) {
             long held = one.counted();
             if (held > 0) {
-                Address address = addresses.computeIfAbsent(one.address(), unused -> new Address());
+                Address address = addresses.computeIfAbsent(one.address(), _ -> new Address());
                 address.candidates.add(new Candidate(one, held, held * (one.stillMs(nowNanos) + IDLE_FLOOR_MS)));
                 address.bytes += held;
             }

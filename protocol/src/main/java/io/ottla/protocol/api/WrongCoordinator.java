@@ -91,51 +91,37 @@ record WrongCoordinator<Q extends ApiMessage, S extends ApiMessage>(Broker broke
 
     /** Empty in the versions of AddPartitionsToTxn that only nodes send. */
     private static @Nullable String transactionalId(ApiMessage request) {
-        if (request instanceof InitProducerIdRequestData init) {
-            return init.transactionalId();
-        } else if (request instanceof AddPartitionsToTxnRequestData add) {
-            return add.v3AndBelowTransactionalId();
-        } else if (request instanceof AddOffsetsToTxnRequestData add) {
-            return add.transactionalId();
-        } else if (request instanceof EndTxnRequestData end) {
-            return end.transactionalId();
-        }
-        return request instanceof DescribeTransactionsRequestData describe ? first(describe.transactionalIds()) : null;
+        return switch (request) {
+            case InitProducerIdRequestData init -> init.transactionalId();
+            case AddPartitionsToTxnRequestData add -> add.v3AndBelowTransactionalId();
+            case AddOffsetsToTxnRequestData add -> add.transactionalId();
+            case EndTxnRequestData end -> end.transactionalId();
+            default ->
+                request instanceof DescribeTransactionsRequestData describe ? first(describe.transactionalIds()) : null;
+        };
     }
 
     private static @Nullable String groupId(ApiMessage request) {
-        if (request instanceof TxnOffsetCommitRequestData commit) {
-            return commit.groupId();
-        } else if (request instanceof OffsetCommitRequestData commit) {
-            return commit.groupId();
-        } else if (request instanceof OffsetFetchRequestData fetch) {
-            return fetch.groups().isEmpty()
-                    ? fetch.groupId()
-                    : fetch.groups().get(0).groupId();
-        } else if (request instanceof OffsetDeleteRequestData delete) {
-            return delete.groupId();
-        } else if (request instanceof JoinGroupRequestData join) {
-            return join.groupId();
-        } else if (request instanceof SyncGroupRequestData sync) {
-            return sync.groupId();
-        } else if (request instanceof HeartbeatRequestData heartbeat) {
-            return heartbeat.groupId();
-        } else if (request instanceof ConsumerGroupHeartbeatRequestData heartbeat) {
-            return heartbeat.groupId();
-        } else if (request instanceof ShareGroupHeartbeatRequestData heartbeat) {
-            return heartbeat.groupId();
-        } else if (request instanceof StreamsGroupHeartbeatRequestData heartbeat) {
-            return heartbeat.groupId();
-        } else if (request instanceof StreamsGroupDescribeRequestData describe) {
-            return first(describe.groupIds());
-        } else if (request instanceof LeaveGroupRequestData leave) {
-            return leave.groupId();
-        } else if (request instanceof DeleteGroupsRequestData delete) {
-            return first(delete.groupsNames());
-        } else if (request instanceof DescribeGroupsRequestData describe) {
-            return first(describe.groups());
-        }
-        return request instanceof ConsumerGroupDescribeRequestData describe ? first(describe.groupIds()) : null;
+        return switch (request) {
+            case TxnOffsetCommitRequestData commit -> commit.groupId();
+            case OffsetCommitRequestData commit -> commit.groupId();
+            case OffsetFetchRequestData fetch ->
+                fetch.groups().isEmpty()
+                        ? fetch.groupId()
+                        : fetch.groups().get(0).groupId();
+            case OffsetDeleteRequestData delete -> delete.groupId();
+            case JoinGroupRequestData join -> join.groupId();
+            case SyncGroupRequestData sync -> sync.groupId();
+            case HeartbeatRequestData heartbeat -> heartbeat.groupId();
+            case ConsumerGroupHeartbeatRequestData heartbeat -> heartbeat.groupId();
+            case ShareGroupHeartbeatRequestData heartbeat -> heartbeat.groupId();
+            case StreamsGroupHeartbeatRequestData heartbeat -> heartbeat.groupId();
+            case StreamsGroupDescribeRequestData describe -> first(describe.groupIds());
+            case LeaveGroupRequestData leave -> leave.groupId();
+            case DeleteGroupsRequestData delete -> first(delete.groupsNames());
+            case DescribeGroupsRequestData describe -> first(describe.groups());
+            default -> request instanceof ConsumerGroupDescribeRequestData describe ? first(describe.groupIds()) : null;
+        };
     }
 
     private static @Nullable String first(List<String> ids) {

@@ -111,7 +111,7 @@ public final class ReplicaSession {
                     close();
                     return Errors.FETCH_SESSION_ID_NOT_FOUND;
                 }
-                ReplicaPlace place = places.computeIfAbsent(key, unused -> new ReplicaPlace(this, position));
+                ReplicaPlace place = places.computeIfAbsent(key, _ -> new ReplicaPlace(this, position));
                 place.moveTo(position, partition.logStartOffset());
                 reader.moved(place, this);
                 place.changed();

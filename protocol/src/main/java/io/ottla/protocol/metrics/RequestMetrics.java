@@ -76,7 +76,7 @@ public final class RequestMetrics {
 
     /** The authentication counters of a listener. */
     public AuthenticationMetrics authentication(String listener) {
-        return authentications.computeIfAbsent(listener, unused -> new AuthenticationMetrics());
+        return authentications.computeIfAbsent(listener, _ -> new AuthenticationMetrics());
     }
 
     /** The authentication counts by metric name and listener. A listener appears with its first connection. */
@@ -85,7 +85,7 @@ public final class RequestMetrics {
         for (AuthenticationMetrics.Outcome outcome : AuthenticationMetrics.Outcome.values()) {
             String name = outcome.name().toLowerCase(Locale.ROOT);
             authentications.forEach((listener, counters) ->
-                    totals.computeIfAbsent(name, unused -> new HashMap<>()).put(listener, counters.total(outcome)));
+                    totals.computeIfAbsent(name, _ -> new HashMap<>()).put(listener, counters.total(outcome)));
         }
         return totals;
     }

@@ -90,6 +90,6 @@ public final class TrafficMetrics {
         if (byTopic.size() > 2 * sizeAfterPruning) {
             prune();
         }
-        return byTopic.computeIfAbsent(topic, unused -> new TopicTraffic());
+        return byTopic.computeIfAbsent(topic, _ -> new TopicTraffic());
     }
 }

@@ -31,7 +31,7 @@ final class Acceptor {
             return;
         }
         InetAddress address = remote.getAddress();
-        AtomicInteger open = openByListener.computeIfAbsent(listener, unused -> new AtomicInteger());
+        AtomicInteger open = openByListener.computeIfAbsent(listener, _ -> new AtomicInteger());
         if (open.incrementAndGet() > security.maxConnections(listener)
                 || !port.connections().admit(address)) {
             open.decrementAndGet();

@@ -176,7 +176,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
         ChannelFutureListener listener = closed -> guarded.run();
         ChannelFuture closing = channel.closeFuture().addListener(listener);
         return () -> {
-            ChannelFuture unused = closing.removeListener(listener);
+            var _ = closing.removeListener(listener);
         };
     }
 
@@ -459,7 +459,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
         tasks.onEventLoop(() -> {
             phase = Phase.CLOSING;
             releaseUnread();
-            ChannelFuture unused = channel.close();
+            var _ = channel.close();
         });
     }
 

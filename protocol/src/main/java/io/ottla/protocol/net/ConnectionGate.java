@@ -4,7 +4,6 @@ import io.netty.channel.Channel;
 import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.quota.ConnectionRates;
 import java.net.InetAddress;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** Applies {@link ConnectionRates} to an accepted channel. Runs on the channel's event loop. */
@@ -21,7 +20,7 @@ final class ConnectionGate {
         long closeInMs = rates.chargeAddress(address, Uptime.ms());
         if (closeInMs > 0) {
             hold(channel, closeInMs, () -> {
-                Future<?> unused = channel.close();
+                var _ = channel.close();
             });
             return;
         }
@@ -46,6 +45,6 @@ final class ConnectionGate {
 
     private static void hold(Channel channel, long delayMs, Runnable then) {
         channel.config().setAutoRead(false);
-        Future<?> unused = channel.eventLoop().schedule(then, delayMs, TimeUnit.MILLISECONDS);
+        var _ = channel.eventLoop().schedule(then, delayMs, TimeUnit.MILLISECONDS);
     }
 }

@@ -64,7 +64,7 @@ final class Connections {
     /** Gives a place back. */
     void leave(InetAddress address) {
         admitted.decrementAndGet();
-        admittedByAddress.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
+        admittedByAddress.computeIfPresent(address, (_, count) -> count == 1 ? null : count - 1);
     }
 
     RequestHeap heap() {

@@ -197,7 +197,7 @@ public final class KafkaPort implements AutoCloseable {
     private void sweepRegularly() {
         long periodMs = Math.min(
                 MAX_SWEEP_MS, Math.max(MIN_SWEEP_MS, TimeUnit.NANOSECONDS.toMillis(settings.maxIdleNanos()) / 4));
-        ScheduledFuture<?> unused = eventLoops.scheduleWithFixedDelay(
+        ScheduledFuture<?> _ = eventLoops.scheduleWithFixedDelay(
                 () -> {
                     long now = System.nanoTime();
                     connections.open().forEach(connection -> connection.closeIfIdle(now));
@@ -222,7 +222,7 @@ public final class KafkaPort implements AutoCloseable {
                 acceptor.accept(channel, listener.name(), remote);
             } else {
                 // The port does not serve yet, or the client has disconnected already.
-                ChannelFuture unused = channel.close();
+                var _ = channel.close();
             }
         }
     }

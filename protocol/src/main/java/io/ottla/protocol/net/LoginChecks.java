@@ -42,7 +42,7 @@ public final class LoginChecks {
      * @throws RejectedExecutionException if too many checks are queued
      */
     public synchronized void submit(Object address, BooleanSupplier check) {
-        Deque<Runnable> queue = queues.computeIfAbsent(address, unused -> new ArrayDeque<>());
+        Deque<Runnable> queue = queues.computeIfAbsent(address, _ -> new ArrayDeque<>());
         if (queue.size() >= MAX_QUEUED_PER_ADDRESS) {
             throw new RejectedExecutionException("too many logins from " + address);
         }

@@ -20,7 +20,7 @@ final class PendingLogins<T> {
 
     /** Over the limit it returns a connection to close: the longest idle one of the address that has the most. */
     synchronized Optional<T> add(InetAddress address, T connection) {
-        byAddress.computeIfAbsent(address, unused -> new LinkedHashSet<>()).add(connection);
+        byAddress.computeIfAbsent(address, _ -> new LinkedHashSet<>()).add(connection);
         size++;
         if (size <= max) {
             return Optional.empty();

@@ -180,7 +180,7 @@ final class FetchLoop extends NodeLoop<Delivery> {
             AsyncCallback<NotUsed> timer = patienceTimer;
             if (leftNanos > 0 && !patienceTimerSet && timer != null) {
                 patienceTimerSet = true;
-                Future<?> unused =
+                Future<?> _ =
                         timers.schedule(() -> timer.invoke(NotUsed.getInstance()), leftNanos, TimeUnit.NANOSECONDS);
             }
             return leftNanos > 0;

@@ -53,7 +53,7 @@ abstract class NodeLoop<T> extends GraphStage<FlowShape<T, ByteString>> {
                     onWritable();
                 }
 
-                /** A connection that breaks may be heard of from either end first. */
+                // A connection that breaks may be heard of from either end first.
                 @Override
                 public void onDownstreamFinish(Throwable cause) {
                     fail(NodeConnections.whyEnded(cause));

@@ -24,21 +24,22 @@ final class RoutingErrors {
     }
 
     private static Stream<Short> codes(ApiMessage response) {
-        if (response instanceof WriteTxnMarkersResponseData markers) {
-            return markers.markers().stream()
-                    .flatMap(marker -> marker.topics().stream())
-                    .flatMap(topic -> topic.partitions().stream())
-                    .map(partition -> partition.errorCode());
-        } else if (response instanceof AddPartitionsToTxnResponseData added) {
-            return added.resultsByTransaction().stream()
-                    .flatMap(transaction -> transaction.topicResults().stream())
-                    .flatMap(topic -> topic.resultsByPartition().stream())
-                    .map(partition -> partition.partitionErrorCode());
-        } else if (response instanceof ListOffsetsResponseData offsets) {
-            return offsets.topics().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .map(partition -> partition.errorCode());
-        }
-        return Stream.empty();
+        return switch (response) {
+            case WriteTxnMarkersResponseData markers ->
+                markers.markers().stream()
+                        .flatMap(marker -> marker.topics().stream())
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(partition -> partition.errorCode());
+            case AddPartitionsToTxnResponseData added ->
+                added.resultsByTransaction().stream()
+                        .flatMap(transaction -> transaction.topicResults().stream())
+                        .flatMap(topic -> topic.resultsByPartition().stream())
+                        .map(partition -> partition.partitionErrorCode());
+            case ListOffsetsResponseData offsets ->
+                offsets.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(partition -> partition.errorCode());
+            default -> Stream.empty();
+        };
     }
 }

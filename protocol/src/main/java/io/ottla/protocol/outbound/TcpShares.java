@@ -72,36 +72,38 @@ final class TcpShares implements RemoteShares {
     }
 
     private CompletionStage<StateAnswer> ask(int node, StateRequest request) {
-        if (request instanceof StateRequest.Write write) {
-            return nodes.ask(node, STATE_LANE, WRITE, write(write))
-                    .thenApply(response -> only(((WriteShareGroupStateResponseData) response)
-                            .results()
-                            .get(0)
-                            .partitions()
-                            .get(0)
-                            .errorCode()));
-        } else if (request instanceof StateRequest.Read read) {
-            return nodes.ask(node, STATE_LANE, READ, read(read))
-                    .thenApply(response -> state((ReadShareGroupStateResponseData) response, read.leaderEpoch()));
-        } else if (request instanceof StateRequest.Initialize initialize) {
-            return nodes.ask(node, STATE_LANE, INITIALIZE, initialize(initialize))
-                    .thenApply(response -> only(((InitializeShareGroupStateResponseData) response)
-                            .results()
-                            .get(0)
-                            .partitions()
-                            .get(0)
-                            .errorCode()));
-        } else if (request instanceof StateRequest.Delete) {
-            return nodes.ask(node, STATE_LANE, DELETE, delete(request.id()))
-                    .thenApply(response -> only(((DeleteShareGroupStateResponseData) response)
-                            .results()
-                            .get(0)
-                            .partitions()
-                            .get(0)
-                            .errorCode()));
-        }
-        return nodes.ask(node, STATE_LANE, SUMMARIZE, summarize(request.id()))
-                .thenApply(response -> summary((ReadShareGroupStateSummaryResponseData) response));
+        return switch (request) {
+            case StateRequest.Write write ->
+                nodes.ask(node, STATE_LANE, WRITE, write(write))
+                        .thenApply(response -> only(((WriteShareGroupStateResponseData) response)
+                                .results()
+                                .get(0)
+                                .partitions()
+                                .get(0)
+                                .errorCode()));
+            case StateRequest.Read read ->
+                nodes.ask(node, STATE_LANE, READ, read(read))
+                        .thenApply(response -> state((ReadShareGroupStateResponseData) response, read.leaderEpoch()));
+            case StateRequest.Initialize initialize ->
+                nodes.ask(node, STATE_LANE, INITIALIZE, initialize(initialize))
+                        .thenApply(response -> only(((InitializeShareGroupStateResponseData) response)
+                                .results()
+                                .get(0)
+                                .partitions()
+                                .get(0)
+                                .errorCode()));
+            case StateRequest.Delete _ ->
+                nodes.ask(node, STATE_LANE, DELETE, delete(request.id()))
+                        .thenApply(response -> only(((DeleteShareGroupStateResponseData) response)
+                                .results()
+                                .get(0)
+                                .partitions()
+                                .get(0)
+                                .errorCode()));
+            default ->
+                nodes.ask(node, STATE_LANE, SUMMARIZE, summarize(request.id()))
+                        .thenApply(response -> summary((ReadShareGroupStateSummaryResponseData) response));
+        };
     }
 
     private static StateAnswer only(short error) {
@@ -206,7 +208,7 @@ final class TcpShares implements RemoteShares {
 
     @Override
     public void remind(int node, SharePartitionId id) {
-        CompletionStage<?> unused = nodes.ask(node, STATE_LANE, ACKNOWLEDGE, naming(id));
+        var _ = nodes.ask(node, STATE_LANE, ACKNOWLEDGE, naming(id));
     }
 
     @Override

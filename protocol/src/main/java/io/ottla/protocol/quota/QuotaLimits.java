@@ -53,7 +53,7 @@ final class QuotaLimits {
         } else {
             Part user = Part.of(entity, ClientQuotaEntity.USER);
             Part clientId = Part.of(entity, ClientQuotaEntity.CLIENT_ID);
-            clientsByKey.computeIfAbsent(key, unused -> new HashMap<>()).put(new Entity(user, clientId), value);
+            clientsByKey.computeIfAbsent(key, _ -> new HashMap<>()).put(new Entity(user, clientId), value);
         }
     }
 

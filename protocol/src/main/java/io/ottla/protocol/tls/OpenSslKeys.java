@@ -67,7 +67,7 @@ final class OpenSslKeys {
                 .getEncoded();
     }
 
-    /** An {@code ENCRYPTED PRIVATE KEY} (RFC 8018). Java 17 by itself reads only some of its schemes. */
+    /** An {@code ENCRYPTED PRIVATE KEY} (RFC 8018). The JDK by itself reads only some of its schemes. */
     static byte[] fromEncrypted(byte[] der, String password) throws GeneralSecurityException, IOException {
         EncryptedPrivateKeyInfo info = EncryptedPrivateKeyInfo.getInstance(der);
         if (!info.getEncryptionAlgorithm().getAlgorithm().equals(PKCSObjectIdentifiers.id_PBES2)) {

@@ -80,7 +80,7 @@ public final class RegistryPart implements Part {
         HeapAccount heap = HeapAccount.OF_PROCESS;
         if (heap.held() > heap.heapBytes() / 4 && node.hasTopic(RegistrySettings.TOPIC)) {
             try {
-                var unused = registry.read(image -> image);
+                var _ = registry.read(image -> image);
             } catch (RegistryUnavailable stopping) {
                 // The node stops, and needs no room any more.
             }

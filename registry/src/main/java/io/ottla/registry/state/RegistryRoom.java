@@ -21,7 +21,7 @@ public final class RegistryRoom implements AutoCloseable {
 
     /** The account follows what {@code seen} gives. */
     public RegistryRoom(HeapAccount heap, Supplier<RegistryImage> seen) {
-        this.tally = heap.tally(unused -> count(seen.get()));
+        this.tally = heap.tally(_ -> count(seen.get()));
     }
 
     /**

@@ -11,28 +11,19 @@ public final class Replay {
 
     /** The state after one more entry. */
     public static RegistryImage apply(RegistryImage image, LogEntry entry) {
-        if (entry instanceof LogEntry.SchemaPut put) {
-            return put(image, put.schema());
-        } else if (entry instanceof LogEntry.SchemaRemoved removed) {
-            return remove(image, removed.key());
-        } else if (entry instanceof LogEntry.SubjectDeleted deleted) {
-            return delete(image, deleted);
-        } else if (entry instanceof LogEntry.SubjectCleared cleared) {
-            return clear(image, cleared.subject());
-        } else if (entry instanceof LogEntry.ConfigPut put) {
-            return withConfigs(image, image.configs.plus(put.scope(), put.config()));
-        } else if (entry instanceof LogEntry.ConfigRemoved removed) {
-            return withConfigs(image, image.configs.minus(removed.scope()));
-        } else if (entry instanceof LogEntry.ModePut put) {
-            return withModes(image, image.modes.plus(put.scope(), put.mode()));
-        } else if (entry instanceof LogEntry.ModeRemoved removed) {
-            return withModes(image, image.modes.minus(removed.scope()));
-        } else if (entry instanceof LogEntry.ContextPut put) {
-            return withContexts(image, image.namedContexts.plus(put.context()));
-        } else if (entry instanceof LogEntry.ContextRemoved removed) {
-            return withContexts(image, image.namedContexts.minus(removed.context()));
-        }
-        return reserve(image, (LogEntry.IdsUsed) entry);
+        return switch (entry) {
+            case LogEntry.SchemaPut put -> put(image, put.schema());
+            case LogEntry.SchemaRemoved removed -> remove(image, removed.key());
+            case LogEntry.SubjectDeleted deleted -> delete(image, deleted);
+            case LogEntry.SubjectCleared cleared -> clear(image, cleared.subject());
+            case LogEntry.ConfigPut put -> withConfigs(image, image.configs.plus(put.scope(), put.config()));
+            case LogEntry.ConfigRemoved removed -> withConfigs(image, image.configs.minus(removed.scope()));
+            case LogEntry.ModePut put -> withModes(image, image.modes.plus(put.scope(), put.mode()));
+            case LogEntry.ModeRemoved removed -> withModes(image, image.modes.minus(removed.scope()));
+            case LogEntry.ContextPut put -> withContexts(image, image.namedContexts.plus(put.context()));
+            case LogEntry.ContextRemoved removed -> withContexts(image, image.namedContexts.minus(removed.context()));
+            default -> reserve(image, (LogEntry.IdsUsed) entry);
+        };
     }
 
     private static RegistryImage put(RegistryImage image, SchemaVersion schema) {

@@ -67,17 +67,16 @@ public final class SchemaMemory {
 
     /** How much more the registry holds after this entry; what it removes does not count. */
     static long added(RegistryImage image, LogEntry entry) {
-        if (entry instanceof LogEntry.SchemaPut put) {
-            return image.version(put.schema().key()).isPresent() ? 0 : stored(put.schema());
-        } else if (entry instanceof LogEntry.ConfigPut put) {
-            return stored(put.scope(), put.config())
-                    - image.ownConfig(put.scope())
-                            .map(before -> stored(put.scope(), before))
-                            .orElse(0L);
-        } else if (entry instanceof LogEntry.ModePut put) {
-            return image.ownMode(put.scope()).isPresent() ? 0 : stored(put.scope());
-        }
-        return 0;
+        return switch (entry) {
+            case LogEntry.SchemaPut put -> image.version(put.schema().key()).isPresent() ? 0 : stored(put.schema());
+            case LogEntry.ConfigPut put ->
+                stored(put.scope(), put.config())
+                        - image.ownConfig(put.scope())
+                                .map(before -> stored(put.scope(), before))
+                                .orElse(0L);
+            case LogEntry.ModePut put -> image.ownMode(put.scope()).isPresent() ? 0 : stored(put.scope());
+            default -> 0;
+        };
     }
 
     /** What the registry holds for each subject or context. */

@@ -63,7 +63,7 @@ public final class SchemaReader {
     ParsedSchema read(RegistryImage image, String context, SchemaContent content, boolean strict) {
         List<NamedSchema> references = references(image, context, content);
         Key key = new Key(content.type(), content.text(), references, strict);
-        return cache.get(key, unused -> parse(content, references, strict));
+        return cache.get(key, _ -> parse(content, references, strict));
     }
 
     private static ParsedSchema parse(SchemaContent content, List<NamedSchema> references, boolean strict) {

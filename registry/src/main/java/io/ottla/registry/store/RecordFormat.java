@@ -48,32 +48,35 @@ final class RecordFormat {
     }
 
     static Encoded encode(LogEntry entry) {
-        if (entry instanceof LogEntry.SchemaPut put) {
-            return encoded(schemaKey(put.schema().subject(), put.schema().version()), SchemaValue.of(put.schema()));
-        } else if (entry instanceof LogEntry.SchemaRemoved removed) {
-            return encoded(schemaKey(removed.key().subject(), removed.key().version()), null);
-        } else if (entry instanceof LogEntry.SubjectDeleted deleted) {
-            ObjectNode value = JsonText.object();
-            value.put("subject", deleted.subject().qualified()).put("version", deleted.version());
-            return encoded(key("DELETE_SUBJECT", deleted.subject().qualified()), value);
-        } else if (entry instanceof LogEntry.SubjectCleared cleared) {
-            String subject = cleared.subject().qualified();
-            return encoded(key("CLEAR_SUBJECT", subject), JsonText.object().put("subject", subject));
-        } else if (entry instanceof LogEntry.ConfigPut put) {
-            ObjectNode value = JsonText.object();
-            value.put("subject", scope(put.scope()));
-            put.config().inOrder((field, content) -> value.set(field, content));
-            return encoded(key("CONFIG", scope(put.scope())), value);
-        } else if (entry instanceof LogEntry.ConfigRemoved removed) {
-            return encoded(key("CONFIG", scope(removed.scope())), null);
-        } else if (entry instanceof LogEntry.ModePut put) {
-            ObjectNode value = JsonText.object();
-            value.put("subject", scope(put.scope())).put("mode", put.mode().name());
-            return encoded(key("MODE", scope(put.scope())), value);
-        } else if (entry instanceof LogEntry.ModeRemoved removed) {
-            return encoded(key("MODE", scope(removed.scope())), null);
-        }
-        return encodeOther(entry);
+        return switch (entry) {
+            case LogEntry.SchemaPut put ->
+                encoded(schemaKey(put.schema().subject(), put.schema().version()), SchemaValue.of(put.schema()));
+            case LogEntry.SchemaRemoved removed ->
+                encoded(schemaKey(removed.key().subject(), removed.key().version()), null);
+            case LogEntry.SubjectDeleted deleted -> {
+                ObjectNode value = JsonText.object();
+                value.put("subject", deleted.subject().qualified()).put("version", deleted.version());
+                yield encoded(key("DELETE_SUBJECT", deleted.subject().qualified()), value);
+            }
+            case LogEntry.SubjectCleared cleared -> {
+                String subject = cleared.subject().qualified();
+                yield encoded(key("CLEAR_SUBJECT", subject), JsonText.object().put("subject", subject));
+            }
+            case LogEntry.ConfigPut put -> {
+                ObjectNode value = JsonText.object();
+                value.put("subject", scope(put.scope()));
+                put.config().inOrder((field, content) -> value.set(field, content));
+                yield encoded(key("CONFIG", scope(put.scope())), value);
+            }
+            case LogEntry.ConfigRemoved removed -> encoded(key("CONFIG", scope(removed.scope())), null);
+            case LogEntry.ModePut put -> {
+                ObjectNode value = JsonText.object();
+                value.put("subject", scope(put.scope())).put("mode", put.mode().name());
+                yield encoded(key("MODE", scope(put.scope())), value);
+            }
+            case LogEntry.ModeRemoved removed -> encoded(key("MODE", scope(removed.scope())), null);
+            default -> encodeOther(entry);
+        };
     }
 
     /**

@@ -38,8 +38,7 @@ public final class AvroDeserializer<T> extends RegistryDeserializer<T> {
         }
         BinaryDecoder decoder =
                 DecoderFactory.get().binaryDecoder(framed.bytes(), framed.begin(), framed.length(), null);
-        Object value = readers.get(
-                        parsed, unused -> AvroReaders.of(writer, context().settings()))
+        Object value = readers.get(parsed, _ -> AvroReaders.of(writer, context().settings()))
                 .read(null, decoder);
         return writer.getType() == Schema.Type.STRING ? value.toString() : value;
     }

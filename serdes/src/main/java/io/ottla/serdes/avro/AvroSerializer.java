@@ -72,7 +72,7 @@ public final class AvroSerializer<T> extends RegistrySerializer<T> {
 
     private byte[] convert(Object value, Schema own, Schema target) throws IOException {
         SerdeSettings settings = context().settings();
-        SchemaDifferences found = differences.get(List.of(own, target), unused -> new SchemaDifferences(own, target));
+        SchemaDifferences found = differences.get(List.of(own, target), _ -> new SchemaDifferences(own, target));
         Optional<String> change = found.logicalTypeChange();
         if (change.isEmpty()) {
             return AvroWriters.encodeByName(value, own, target, settings);

@@ -66,7 +66,7 @@ public final class JsonSchemaSerializer<T> extends RegistrySerializer<T> {
         } else {
             Class<?> type = value.getClass();
             subject = context.subject(topic, type.getSimpleName());
-            own = texts.get(List.of(subject, type), unused -> schemaFor(subject, type, DerivedSchema.of(json, type)));
+            own = texts.get(List.of(subject, type), _ -> schemaFor(subject, type, DerivedSchema.of(json, type)));
         }
         RegisteredSchema chosen = context.writerSchemas().choose(subject, own);
         boolean unproven = context.writerSchemas().isStrict() && !fitsBySchema(value, own, chosen);

@@ -48,7 +48,7 @@ final class JsonValidators {
         return validators
                 .get(
                         schema,
-                        unused -> SchemaRegistry.withDefaultDialect(
+                        _ -> SchemaRegistry.withDefaultDialect(
                                         SpecificationVersion.DRAFT_7,
                                         builder -> builder.schemaLoader(loader ->
                                                 loader.allow(address -> JsonSchema.requireBuiltIn(address.toString()))))

@@ -35,7 +35,7 @@ final class ProtoFileSchemas {
     /** A registry at {@code ottla.version} 1 has fewer built-in files, so a rejected file is retried with references to them. */
     private RegisteredSchema send(String context, FileDescriptor file, Function<SchemaText, RegisteredSchema> request) {
         List<Object> key = List.of(context, file);
-        SchemaText text = texts.get(key, unused -> text(context, file, false));
+        SchemaText text = texts.get(key, _ -> text(context, file, false));
         try {
             return request.apply(text);
         } catch (RegistryException e) {

@@ -86,17 +86,17 @@ public final class CachingRegistry implements RegistryClient {
 
     @Override
     public int idOf(String subject, UUID guid) {
-        return ids.get(List.of(subject, guid), unused -> registry.idOf(subject, guid));
+        return ids.get(List.of(subject, guid), _ -> registry.idOf(subject, guid));
     }
 
     @Override
     public SchemaDetails details(String subject, int id) {
-        return details.get(new SubjectAnd(subject, id), unused -> registry.details(subject, id));
+        return details.get(new SubjectAnd(subject, id), _ -> registry.details(subject, id));
     }
 
     @Override
     public SchemaDetails details(UUID guid) {
-        return details.get(guid, unused -> registry.details(guid));
+        return details.get(guid, _ -> registry.details(guid));
     }
 
     private RegisteredSchema expiring(List<Object> key, Supplier<RegisteredSchema> fetch) {

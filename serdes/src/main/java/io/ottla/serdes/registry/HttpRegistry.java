@@ -103,7 +103,7 @@ public final class HttpRegistry implements RegistryClient {
     }
 
     private JsonNode getRecent(String path) {
-        return recent.get(path, unused -> require(get(path), "schema"));
+        return recent.get(path, _ -> require(get(path), "schema"));
     }
 
     private static SchemaDetails detailsOf(JsonNode answer) {

@@ -26,7 +26,7 @@ public final class InMemoryRegistry implements RegistryClient {
 
     /** The registry of this scope, the same for everybody in this JVM. */
     public static InMemoryRegistry ofScope(String scope) {
-        return SCOPES.computeIfAbsent(scope, unused -> new InMemoryRegistry());
+        return SCOPES.computeIfAbsent(scope, _ -> new InMemoryRegistry());
     }
 
     /** Forgets a scope: who asks for it next gets an empty registry. */
@@ -36,7 +36,7 @@ public final class InMemoryRegistry implements RegistryClient {
 
     @Override
     public synchronized RegisteredSchema register(String subject, SchemaText schema, boolean normalize) {
-        List<RegisteredSchema> versions = subjects.computeIfAbsent(subject, unused -> new ArrayList<>());
+        List<RegisteredSchema> versions = subjects.computeIfAbsent(subject, _ -> new ArrayList<>());
         for (RegisteredSchema version : versions) {
             if (version.schema().equals(schema)) {
                 return version;

@@ -155,7 +155,7 @@ final class ContractChecks implements Contracts, AutoCloseable {
 
     /** Reads the newest registrations, without waiting for them. */
     void refresh() {
-        var unused = registry.catchUp().thenAccept(read -> failedAtMs = read ? Long.MIN_VALUE : Uptime.ms());
+        var _ = registry.catchUp().thenAccept(read -> failedAtMs = read ? Long.MIN_VALUE : Uptime.ms());
     }
 
     /** The port outlives this, and its batches still need verdicts. So the threads end only when they are idle. */
@@ -242,7 +242,7 @@ final class ContractChecks implements Contracts, AutoCloseable {
                 return;
             }
             long leftMs = check.deadlineMs() - Uptime.ms();
-            var unused = registry.catchUp()
+            var _ = registry.catchUp()
                     .completeOnTimeout(false, Math.min(BatchCheck.PATIENCE_MS, leftMs), TimeUnit.MILLISECONDS)
                     .thenAcceptAsync(
                             read -> {

@@ -62,7 +62,7 @@ final class RegistryView {
     }
 
     private void read(CompletableFuture<Boolean> result) {
-        var unused = CompletableFuture.completedFuture(true)
+        var _ = CompletableFuture.completedFuture(true)
                 .thenCompose(begin -> registry().read(image -> true))
                 .whenComplete((outcome, failure) -> {
                     result.complete(failure == null);

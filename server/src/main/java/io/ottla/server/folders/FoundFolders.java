@@ -89,8 +89,8 @@ public record FoundFolders(
                         ? 0
                         : options.join().expected(options.reachedAt()),
                 settings.nodeId(),
-                owner.filter(unused -> !journalIsLost),
-                owner.filter(unused -> journalIsLost),
+                owner.filter(_ -> !journalIsLost),
+                owner.filter(_ -> journalIsLost),
                 owner.isEmpty() && options.mayHaveBeenInACluster());
     }
 
@@ -120,7 +120,7 @@ public record FoundFolders(
         Optional<Belonging> owner =
                 owner(journal, folders.stream().filter(Files::isWritable).toList(), settings.nodeId());
         if (MetaProperties.load(journal).isPresent()) {
-            var unused = missing(settings, KnownLogDirs.read(dataDir, journal));
+            var _ = missing(settings, KnownLogDirs.read(dataDir, journal));
         } else if (owner.isPresent()
                 && options.join().addresses().stream()
                         .allMatch(options.reachedAt().nodeAddress()::equals)) {

@@ -36,7 +36,7 @@ public final class StoppedNode {
      * @throws StartFailure if the node runs
      */
     public static void recoverUser(Path dataDir, Supplier<FirstUser> user) {
-        var unused = locked(dataDir, journal -> RecoveredUser.write(journal, user.get()));
+        var _ = locked(dataDir, journal -> RecoveredUser.write(journal, user.get()));
     }
 
     private interface Repair<T> {

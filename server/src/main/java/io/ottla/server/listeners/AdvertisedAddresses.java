@@ -39,7 +39,7 @@ public record AdvertisedAddresses(HostAndPort first, HostAndPort interBroker, Ma
         for (Listener listener : settings.advertisedListeners()) {
             String host = listener.isWildcard()
                     ? advertise.orElseGet(NodeSettings::hostName)
-                    : advertise.filter(unused -> all.isEmpty()).orElse(listener.host());
+                    : advertise.filter(_ -> all.isEmpty()).orElse(listener.host());
             int port = listener.port() == 0
                     ? bound.get(names.indexOf(listener.name())).getPort()
                     : listener.port();

@@ -29,7 +29,7 @@ final class AddedReplicas {
                 .count());
         while (target.size() < wanted && !free.isEmpty()) {
             Integer next = Collections.min(free, byRack);
-            free.remove(next);
+            free.remove(/* element */ next);
             target.add(next);
         }
         return target;

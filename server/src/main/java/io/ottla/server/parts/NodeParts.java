@@ -322,7 +322,7 @@ public final class NodeParts {
 
         @Override
         public void markSigned(String topic) {
-            var unused = broker.controller()
+            var _ = broker.controller()
                     .alterConfigs(
                             List.of(new ConfigChange(
                                     NodeSecret.PLACE, ClusterMark.signed(topic).change())),

@@ -138,7 +138,7 @@ public final class HttpLogins implements LoginLimit {
     }
 
     private synchronized void freeSignInPlace(String key) {
-        signIns.computeIfPresent(key, (unused, taken) -> taken == 1 ? null : taken - 1);
+        signIns.computeIfPresent(key, (_, taken) -> taken == 1 ? null : taken - 1);
     }
 
     /** How many requests were refused because too many checks were waiting, or too many sign-ins had failed. */
@@ -182,7 +182,7 @@ public final class HttpLogins implements LoginLimit {
             return Optional.empty();
         }
         CompletableFuture<Optional<Identity>> fresh = new CompletableFuture<>();
-        waiting.computeIfAbsent(address, unused -> new HashMap<>()).put(hash, fresh);
+        waiting.computeIfAbsent(address, _ -> new HashMap<>()).put(hash, fresh);
         waitingInAll++;
         checks.submit(address, () -> run(attempt, hash, fresh));
         return Optional.of(fresh);
@@ -190,7 +190,7 @@ public final class HttpLogins implements LoginLimit {
 
     private synchronized void freePlace(String address, String hash) {
         waitingInAll--;
-        waiting.computeIfPresent(address, (unused, own) -> {
+        waiting.computeIfPresent(address, (_, own) -> {
             own.remove(hash);
             return own.isEmpty() ? null : own;
         });

@@ -50,7 +50,7 @@ public final class KeyPassword {
                         LOOK_EVERY,
                         LOOK_EVERY,
                         () -> {
-                            var unused = password.look();
+                            var _ = password.look();
                         },
                         system.dispatchers().lookup(DispatcherSelector.blocking()));
     }

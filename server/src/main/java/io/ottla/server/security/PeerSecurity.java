@@ -42,7 +42,7 @@ enum PeerSecurity {
         } catch (SocketTimeoutException silent) {
             return Optional.empty();
         } catch (IOException closed) {
-            return Optional.of(OPEN).filter(unused -> own.isPresent() && waitsWithoutTls(peer));
+            return Optional.of(OPEN).filter(_ -> own.isPresent() && waitsWithoutTls(peer));
         }
     }
 
@@ -51,7 +51,7 @@ enum PeerSecurity {
                 SSLSocket tls = (SSLSocket) own.createSocket(socket, null, peer.port(), true)) {
             tls.startHandshake();
             // The verdict on a client's certificate comes after the handshake.
-            int unused = tls.getInputStream().read();
+            var _ = tls.getInputStream().read();
             return Optional.empty();
         } catch (SSLException failure) {
             if (failure.getCause() instanceof CertificateException) {
@@ -68,7 +68,7 @@ enum PeerSecurity {
         try (Socket socket = connect(peer)) {
             socket.getOutputStream().write(GREETING);
             try {
-                int unused = socket.getInputStream().read();
+                var _ = socket.getInputStream().read();
                 return false;
             } catch (SocketTimeoutException waits) {
                 return true;

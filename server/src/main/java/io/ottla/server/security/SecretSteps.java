@@ -67,7 +67,7 @@ public final class SecretSteps {
         }
         ConfigChange confirmation = new ConfigChange(NodeSecret.PLACE, replacement.confirmation(broker.nodeId()));
         Runnable work = replacement.phase() == SecretReplacement.Phase.SWITCHED ? signAgain : () -> {};
-        var unused = CompletableFuture.runAsync(work, blocking)
+        var _ = CompletableFuture.runAsync(work, blocking)
                 .thenCompose(done -> broker.controller().alterConfigs(List.of(confirmation), false, CONFIRM_WITHIN))
                 .whenComplete((altered, failed) -> {
                     failure = failed == null ? null : reason(failed);

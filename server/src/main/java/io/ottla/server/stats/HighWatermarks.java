@@ -33,7 +33,7 @@ record HighWatermarks(Broker broker, RemoteHighWatermarks remote) {
             if (leader == broker.nodeId()) {
                 ReplicaStats.leaderLog(broker, partition).ifPresent(log -> found.put(partition, log.highWatermark()));
             } else if (leader != PartitionImage.NO_LEADER) {
-                byLeader.computeIfAbsent(leader, unused -> new HashSet<>()).add(partition);
+                byLeader.computeIfAbsent(leader, _ -> new HashSet<>()).add(partition);
             }
         }
         List<CompletionStage<Map<TopicPartition, Long>>> answers = new ArrayList<>();

@@ -232,7 +232,7 @@ public final class LogDirectory implements AutoCloseable {
     public void timeFsyncs() {
         try {
             DiskWatch.whileClientsWait(() -> {
-                boolean unused = works();
+                var _ = works();
             });
         } catch (IOException unexpected) {
             throw new StorageException(path + ": probing the disk failed", unexpected);

@@ -84,7 +84,7 @@ public final class DiskWatch {
     int begin(String action, Path file) {
         Call call = new Call(action, file);
         // Threads start in different cache lines.
-        int first = (int) Thread.currentThread().getId() * 17;
+        int first = (int) Thread.currentThread().threadId() * 17;
         for (int step = 0; step < PLACES; step++) {
             int place = Math.floorMod(first + step, PLACES);
             if (calls.compareAndSet(place, null, call)) {

@@ -57,25 +57,23 @@ record RowCodec(StateSerdes<?, ?> serdes, boolean base64, boolean threadSafeSerd
 
     private byte[] serialize(String text) {
         Serializer<?> keys = serdes.keySerializer();
-        if (keys instanceof LongSerializer longs) {
-            return longs.serialize(serdes.topic(), Long.valueOf(text));
-        } else if (keys instanceof IntegerSerializer integers) {
-            return integers.serialize(serdes.topic(), Integer.valueOf(text));
-        } else if (keys instanceof ShortSerializer shorts) {
-            return shorts.serialize(serdes.topic(), Short.valueOf(text));
-        } else if (keys instanceof DoubleSerializer doubles) {
-            return doubles.serialize(serdes.topic(), Double.valueOf(text));
-        } else if (keys instanceof FloatSerializer floats) {
-            return floats.serialize(serdes.topic(), Float.valueOf(text));
-        } else if (keys instanceof BooleanSerializer booleans) {
-            if (!text.matches("true|false")) {
-                throw HttpError.of(400, "The key '" + text + "' must be true or false");
+        return switch (keys) {
+            case LongSerializer longs -> longs.serialize(serdes.topic(), Long.valueOf(text));
+            case IntegerSerializer integers -> integers.serialize(serdes.topic(), Integer.valueOf(text));
+            case ShortSerializer shorts -> shorts.serialize(serdes.topic(), Short.valueOf(text));
+            case DoubleSerializer doubles -> doubles.serialize(serdes.topic(), Double.valueOf(text));
+            case FloatSerializer floats -> floats.serialize(serdes.topic(), Float.valueOf(text));
+            case BooleanSerializer booleans -> {
+                if (!text.matches("true|false")) {
+                    throw HttpError.of(400, "The key '" + text + "' must be true or false");
+                }
+                yield booleans.serialize(serdes.topic(), Boolean.valueOf(text));
             }
-            return booleans.serialize(serdes.topic(), Boolean.valueOf(text));
-        }
-        return keys instanceof StringSerializer strings
-                ? strings.serialize(serdes.topic(), text)
-                : text.getBytes(UTF_8);
+            default ->
+                keys instanceof StringSerializer strings
+                        ? strings.serialize(serdes.topic(), text)
+                        : text.getBytes(UTF_8);
+        };
     }
 
     ObjectNode json(StoreReader.Row row, int partition) {

@@ -203,7 +203,7 @@ public final class Dsl {
         var options = new ConsumedView<>(consumed);
         SourceSpec spec = source(options, "", given(topics, "topics"), pattern);
         Object key = pattern == null ? Set.copyOf(topics) : List.of(pattern.pattern(), pattern.flags());
-        Input input = inputs.computeIfAbsent(key, unused -> new Input(node(spec), spec.reset()));
+        Input input = inputs.computeIfAbsent(key, _ -> new Input(node(spec), spec.reset()));
         if (!Objects.equals(input.reset(), spec.reset())) {
             atBuild(() -> {
                 throw new TopologyException("The streams of " + (pattern == null ? topics : pattern)

@@ -51,7 +51,7 @@ final class RocksMemory {
     private RocksMemory(long bytes) {
         capacityBytes = bytes;
         cache = new LRUCache(bytes, SHARD_BITS, false, 0.2) {
-            /** Config setters close the cache that they replace, but other stores still use this one. */
+            // Config setters close the cache that they replace, but other stores still use this one.
             @Override
             public void close() {}
         };

@@ -134,6 +134,7 @@ final class Segments implements Slots {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // a source is known by its identity
     public KeyValueIterator<Slot, byte[]> scanByTime(Range range) {
         if (range.hasOneKey()) {
             return scan(range);
@@ -155,7 +156,7 @@ final class Segments implements Slots {
                 .orElseGet(() -> Cursor.map(
                         fewKeysByTime(source, segment, part)
                                 .orElseGet(() -> indexed(segment, part, olderThanIndex ? source : null)),
-                        (slot, unused) -> {
+                        (slot, _) -> {
                             byte[] value = source.get(address(slot));
                             return value == null ? null : KeyValue.pair(slot, value);
                         }));
@@ -165,7 +166,7 @@ final class Segments implements Slots {
         if (snapshot != null) {
             index.include(snapshot, segment);
         }
-        return Cursor.map(index.keys(segment, part.from(), part.to(), part.reverse()), (key, unused) -> {
+        return Cursor.map(index.keys(segment, part.from(), part.to(), part.reverse()), (key, _) -> {
             Slot slot = Slot.of(key);
             boolean wanted = (part.keyFrom() == null || slot.key().compareTo(part.keyFrom()) >= 0)
                     && (part.keyTo() == null || slot.key().compareTo(part.keyTo()) <= 0);

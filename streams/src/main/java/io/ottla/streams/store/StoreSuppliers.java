@@ -101,7 +101,7 @@ public final class StoreSuppliers {
         }
     }
 
-    private interface Shaped extends WindowBytesStoreSupplier {
+    interface Shaped extends WindowBytesStoreSupplier {
         WindowShape shape();
 
         @Override

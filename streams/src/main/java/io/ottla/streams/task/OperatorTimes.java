@@ -127,7 +127,7 @@ public final class OperatorTimes {
     }
 
     private Time named(String name) {
-        return times.computeIfAbsent(name, unused -> new Time());
+        return times.computeIfAbsent(name, _ -> new Time());
     }
 
     /**

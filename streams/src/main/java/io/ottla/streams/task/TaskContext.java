@@ -84,7 +84,7 @@ public class TaskContext extends BaseContext implements StoreContext {
     /** One object for all processors of this task that ask for the name. */
     @SuppressWarnings("unchecked") // Each name has one type.
     public <T> T shared(String name, Supplier<T> initial) {
-        return (T) shared.computeIfAbsent(name, unused -> initial.get());
+        return (T) shared.computeIfAbsent(name, _ -> initial.get());
     }
 
     /** Forgets what the processors of the last start have left. */

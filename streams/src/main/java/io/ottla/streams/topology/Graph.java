@@ -151,6 +151,7 @@ public final class Graph {
     }
 
     /** Refuses a supplier whose processor all tasks would share. */
+    @SuppressWarnings("ReferenceEquality") // a supplier must give a new processor each time
     public static void requireNewInstances(Supplier<?> supplier) {
         Object first = Objects.requireNonNull(supplier, "processorSupplier cannot be null")
                 .get();
@@ -219,7 +220,7 @@ public final class Graph {
         Set<StoreBuilder<?>> shown = new LinkedHashSet<>();
         for (String store : own) {
             shown.add(shownToWrapper.computeIfAbsent(
-                    store, unused -> Objects.requireNonNull(stores.get(store)).apply(defaults)));
+                    store, _ -> Objects.requireNonNull(stores.get(store)).apply(defaults)));
         }
         var wrapped = wrapper.wrapProcessorSupplier(name, new WithStores(supplier, shown));
         addSupplied(name, wrapped, supplier, from);
@@ -229,7 +230,7 @@ public final class Graph {
         }
         for (StoreBuilder<?> builder : returned) {
             if (own.contains(builder.name())) {
-                stores.put(builder.name(), unused -> builder);
+                stores.put(builder.name(), _ -> builder);
             } else {
                 addStore(builder);
             }
@@ -418,12 +419,12 @@ public final class Graph {
         Map<String, String> firstUser = new HashMap<>();
         for (String name : nodes.keySet()) {
             List<String> related = new ArrayList<>(parents.get(name));
-            storesOf(name).forEach(store -> related.add(firstUser.computeIfAbsent(store, unused -> name)));
+            storesOf(name).forEach(store -> related.add(firstUser.computeIfAbsent(store, _ -> name)));
             related.forEach(other -> links.put(root(links, name), root(links, other)));
         }
         Map<String, List<String>> groups = new LinkedHashMap<>();
         nodes.keySet()
-                .forEach(name -> groups.computeIfAbsent(root(links, name), unused -> new ArrayList<>())
+                .forEach(name -> groups.computeIfAbsent(root(links, name), _ -> new ArrayList<>())
                         .add(name));
         return List.copyOf(groups.values());
     }

@@ -198,8 +198,7 @@ public final class TopologyPlan {
         Map<String, String> changelogs = new LinkedHashMap<>();
         names.stream().flatMap(name -> graph.storesOf(name).stream()).distinct().forEach(store -> {
             StoreBuilder<?> builder = builders.computeIfAbsent(
-                    store,
-                    unused -> Objects.requireNonNull(graph.stores.get(store)).apply(defaults));
+                    store, _ -> Objects.requireNonNull(graph.stores.get(store)).apply(defaults));
             stores.put(store, builder);
             if (!caching) {
                 builder.withCachingDisabled();

@@ -124,7 +124,7 @@ public record SavedSchemas(TierContext context, Admin admin) {
 
     private static void send(Producer<byte[], byte[]> producer, StatePart.SchemaRecord one) {
         // The commit fails if any record does.
-        var unused = producer.send(new ProducerRecord<>(
+        var _ = producer.send(new ProducerRecord<>(
                 RegistrySettings.TOPIC,
                 0,
                 one.timestampMs() < 0 ? null : one.timestampMs(),

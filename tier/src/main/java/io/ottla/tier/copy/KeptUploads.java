@@ -55,7 +55,7 @@ public final class KeptUploads {
     String stemOf(byte[] summary, Supplier<String> drawn) {
         String digest = digest(summary);
         synchronized (this) {
-            return stems.computeIfAbsent(digest, unused -> drawn.get());
+            return stems.computeIfAbsent(digest, _ -> drawn.get());
         }
     }
 
@@ -63,7 +63,7 @@ public final class KeptUploads {
     String saltOf(long truncations, List<BatchRange> chunks) {
         String digest = digest((truncations + " " + chunks).getBytes(StandardCharsets.UTF_8));
         synchronized (this) {
-            return salts.computeIfAbsent(digest, unused -> BackupKey.drawSalt());
+            return salts.computeIfAbsent(digest, _ -> BackupKey.drawSalt());
         }
     }
 

@@ -83,7 +83,7 @@ public final class TierCache {
         Range range;
         DetachedSegment file;
         synchronized (this) {
-            CachedPartition partition = partitions.computeIfAbsent(name, unused -> new CachedPartition());
+            CachedPartition partition = partitions.computeIfAbsent(name, _ -> new CachedPartition());
             range = partition.rangeOf(wanted.offset());
             file = range == null ? null : range.file;
             if (range == null || file == null) {
@@ -92,7 +92,7 @@ public final class TierCache {
         }
         Optional<LogSlice> slice = readFile(file, wanted);
         synchronized (this) {
-            CachedPartition partition = partitions.computeIfAbsent(name, unused -> new CachedPartition());
+            CachedPartition partition = partitions.computeIfAbsent(name, _ -> new CachedPartition());
             if (slice.isEmpty()) {
                 space.release(range);
                 carryOut(new Turn<>(List.of(), List.of(range)));

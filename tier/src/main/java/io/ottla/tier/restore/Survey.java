@@ -29,8 +29,8 @@ record Survey(String folder, List<List<String>> manifests, long highestVersion, 
             version = Math.max(version, stamp.map(Stamp::version).orElse(0L));
             epoch = Math.max(epoch, stamp.map(Stamp::leaderEpoch).orElse(0));
             Keys.manifestStamp(key)
-                    .ifPresent(rank -> ranks.computeIfAbsent(rank, unused -> new ArrayList<>())
-                            .add(key));
+                    .ifPresent(rank ->
+                            ranks.computeIfAbsent(rank, _ -> new ArrayList<>()).add(key));
         }
         return new Survey(folder, List.copyOf(ranks.values()), version, epoch);
     }

@@ -87,7 +87,7 @@ public record SavedStates(ObjectStore store, Keys keys) {
             if (key.matches()) {
                 folders.computeIfAbsent(
                                 new Folder(key.group(1), key.group(2), Long.parseLong(key.group(3))),
-                                unused -> new ArrayList<>())
+                                _ -> new ArrayList<>())
                         .add(object.key());
             }
         });

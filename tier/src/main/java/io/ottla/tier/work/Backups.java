@@ -96,7 +96,7 @@ final class Backups {
         });
         epochs.forEach((id, epoch) -> led.computeIfAbsent(
                 id,
-                unused -> new BackupPartition(shared, janitor, id, epoch, () -> {
+                _ -> new BackupPartition(shared, janitor, id, epoch, () -> {
                     place(host.image());
                     look(id);
                 })));

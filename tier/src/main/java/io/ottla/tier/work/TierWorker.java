@@ -195,7 +195,7 @@ public final class TierWorker {
         replicas.keySet().retainAll(assigned);
         unreadable.retainAll(assigned);
         wishes.keySet().removeIf(id -> host.replica(id).isEmpty());
-        assigned.forEach(id -> replicas.computeIfAbsent(id, unused -> new Watched()));
+        assigned.forEach(id -> replicas.computeIfAbsent(id, _ -> new Watched()));
     }
 
     private static void resign(Watched watched) {
@@ -320,7 +320,7 @@ public final class TierWorker {
         for (TopicIdPartition id : replicas.keySet()) {
             host.replica(id)
                     .ifPresent(replica -> byDirectory
-                            .computeIfAbsent(replica.directory(), unused -> new LinkedHashMap<>())
+                            .computeIfAbsent(replica.directory(), _ -> new LinkedHashMap<>())
                             .put(id, replica.view().log()));
         }
         int percent = host.settings().getInt("ottla.tier.disk.percent");

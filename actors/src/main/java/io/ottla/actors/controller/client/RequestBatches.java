@@ -87,27 +87,21 @@ final class RequestBatches {
 
     /** Whether a request of about this size may not fit into one message. */
     static boolean isLarge(Controller.Request request) {
-        if (request instanceof Controller.CreateTopics create) {
-            return create.topics().stream().mapToInt(RequestBatches::bytes).sum() > MAX_BYTES;
-        } else if (request instanceof Controller.CreatePartitions grow) {
-            return grow.topics().stream().mapToInt(RequestBatches::bytes).sum() > MAX_BYTES;
-        } else if (request instanceof Controller.AlterConfigs alter) {
-            return alter.changes().stream().mapToInt(RequestBatches::bytes).sum() > MAX_BYTES;
-        } else if (request instanceof Controller.AlterSecurity alter) {
-            return alter.changes().stream()
-                            .mapToInt(RequestBatches::encodedBytes)
-                            .sum()
-                    > MAX_BYTES;
-        } else if (request instanceof Controller.AlterPartitions alter) {
-            return alter.proposals().size() > MAX_ITEMS;
-        } else if (request instanceof AlterTiers alter) {
-            return alter.changes().stream().anyMatch(TierChange.Restore.class::isInstance);
-        } else if (request instanceof Controller.ReassignPartitions reassign) {
-            return reassign.partitions().size() > MAX_ITEMS;
-        } else if (request instanceof Controller.ElectLeaders elect) {
-            return elect.partitions().size() > MAX_ITEMS;
-        }
-        return false;
+        return switch (request) {
+            case Controller.CreateTopics create ->
+                create.topics().stream().mapToInt(RequestBatches::bytes).sum() > MAX_BYTES;
+            case Controller.CreatePartitions grow ->
+                grow.topics().stream().mapToInt(RequestBatches::bytes).sum() > MAX_BYTES;
+            case Controller.AlterConfigs alter ->
+                alter.changes().stream().mapToInt(RequestBatches::bytes).sum() > MAX_BYTES;
+            case Controller.AlterSecurity alter ->
+                alter.changes().stream().mapToInt(RequestBatches::encodedBytes).sum() > MAX_BYTES;
+            case Controller.AlterPartitions alter -> alter.proposals().size() > MAX_ITEMS;
+            case AlterTiers alter -> alter.changes().stream().anyMatch(TierChange.Restore.class::isInstance);
+            case Controller.ReassignPartitions reassign -> reassign.partitions().size() > MAX_ITEMS;
+            case Controller.ElectLeaders elect -> elect.partitions().size() > MAX_ITEMS;
+            default -> false;
+        };
     }
 
     private static <Q> List<List<Q>> of(List<Q> items, ToIntFunction<Q> bytesOf) {

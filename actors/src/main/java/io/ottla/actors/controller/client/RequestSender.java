@@ -60,7 +60,7 @@ final class RequestSender {
                             pause,
                             () -> sendAndRepeat(request, timeLeft.minus(pause), pause.multipliedBy(2), result),
                             system.executionContext());
-            var unused = result.whenComplete((answer, failure) -> repeat.cancel());
+            var _ = result.whenComplete((answer, failure) -> repeat.cancel());
         } catch (IllegalStateException systemEnded) {
             result.completeExceptionally(systemEnded);
         }

@@ -149,6 +149,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
                 .build();
     }
 
+    @SuppressWarnings("ReferenceEquality") // metadata is replaced when it changes
     private Behavior<Command> onAdvanced(Advanced advanced) {
         boolean first = image.sequenceNr() == 0;
         boolean brokersChanged = image.brokers() != advanced.image().brokers()

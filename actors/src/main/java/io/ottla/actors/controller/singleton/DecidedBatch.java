@@ -45,7 +45,7 @@ record DecidedBatch(List<MetadataEvent> events, List<EventsAndReply> verdicts) {
                 verdicts.add(verdict);
             } catch (RuntimeException mistake) {
                 mistakes.accept(command, mistake);
-                verdicts.add(new EventsAndReply(List.of(), unused -> refuse(command)));
+                verdicts.add(new EventsAndReply(List.of(), _ -> refuse(command)));
             }
         }
         return new DecidedBatch(List.copyOf(events), List.copyOf(verdicts));

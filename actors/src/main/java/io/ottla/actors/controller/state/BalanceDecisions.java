@@ -54,14 +54,14 @@ public final class BalanceDecisions {
         BalanceOrders orders = command.orders();
         MetadataImage basis = orders.basis();
         if (basis.controllerEpoch() != image.controllerEpoch() || basis.sequenceNr() <= lastStartAt) {
-            return new EventsAndReply(List.of(), unused -> {});
+            return new EventsAndReply(List.of(), _ -> {});
         }
         List<MetadataEvent> events = new ArrayList<>(isAsPlanned(image, basis) ? repairs(image, orders) : List.of());
         if (!events.isEmpty()) {
             lastStartAt = image.sequenceNr();
         }
         if (!image.allows(Capability.BALANCER)) {
-            return new EventsAndReply(events, unused -> {});
+            return new EventsAndReply(events, _ -> {});
         }
         EventsAndReply balanced = balance(MetadataReplay.replay(image, events), command, image.sequenceNr());
         events.addAll(balanced.events());
@@ -106,7 +106,7 @@ public final class BalanceDecisions {
             // balance.
             events.addAll(new LeaderBalance(defaults).round(MetadataReplay.replay(image, events)));
         }
-        return new EventsAndReply(events, unused -> command.begun().accept(begun));
+        return new EventsAndReply(events, _ -> command.begun().accept(begun));
     }
 
     /** Whether no broker, no setting of a broker, no order and no level has changed since the basis (safety rule B2). */

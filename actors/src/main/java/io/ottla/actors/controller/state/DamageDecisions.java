@@ -41,7 +41,7 @@ final class DamageDecisions {
         for (BrokerImage broker : image.brokers().values()) {
             for (DamagedLog log : damage.byProcess().getOrDefault(broker.incarnation(), List.of())) {
                 TopicPlace place = new TopicPlace(log.topicId(), log.partition());
-                byBroker.computeIfAbsent(broker.id(), unused -> new HashSet<>()).add(place);
+                byBroker.computeIfAbsent(broker.id(), _ -> new HashSet<>()).add(place);
                 image.topics()
                         .topic(log.topicId())
                         .flatMap(topic -> decide(brokers, damage, topic, log, broker.id()))

@@ -137,14 +137,14 @@ final class SecurityDecisions {
     }
 
     private static boolean hasEffect(SecurityImage security, SecurityEvent event) {
-        if (event instanceof SecurityEvent.AclCreated created) {
-            return !security.acls().contains(created.acl());
-        } else if (event instanceof SecurityEvent.AclDeleted deleted) {
-            return security.acls().contains(deleted.acl());
-        } else if (event instanceof SecurityEvent.QuotaChanged changed) {
-            return !changed.value()
-                    .equals(Optional.ofNullable(security.quota(changed.entity()).get(changed.key())));
-        }
-        return true;
+        return switch (event) {
+            case SecurityEvent.AclCreated created -> !security.acls().contains(created.acl());
+            case SecurityEvent.AclDeleted deleted -> security.acls().contains(deleted.acl());
+            case SecurityEvent.QuotaChanged changed ->
+                !changed.value()
+                        .equals(Optional.ofNullable(
+                                security.quota(changed.entity()).get(changed.key())));
+            default -> true;
+        };
     }
 }

@@ -49,49 +49,50 @@ final class TierDecisions {
 
     private List<MetadataEvent> events(MetadataImage image, int broker, TierChange change) {
         TiersImage tiers = image.tiers();
-        if (change instanceof TierChange.Publish publish) {
-            return publish(image, broker, publish);
-        } else if (change instanceof TierChange.Advance advance) {
-            requireLeader(image, broker, advance.topicId(), advance.partition(), advance.leaderEpoch());
-            TierPointer stored = tiers.topic(advance.topicId()).pointer(advance.partition());
-            return advance.start() <= stored.start() || stored.cut().isPresent()
-                    ? List.of()
-                    : moved(advance.topicId(), advance.partition(), stored.advancedTo(advance.start()));
-        } else if (change instanceof TierChange.BindStore bind) {
-            return bind(image, broker, bind);
-        } else if (change instanceof TierChange.ReportStore report) {
-            boolean news = tiers.storeId().equals(Optional.of(report.storeId()))
-                    && tiers.reachedBy().contains(broker) != report.found();
-            return news ? changed(new TierEvent.StoreReported(broker, report.found())) : List.of();
-        } else if (change instanceof TierChange.RemoveTombstone remove) {
-            return tiers.tombstones().containsKey(remove.topicId())
-                    ? changed(new TierEvent.TombstoneRemoved(remove.topicId()))
-                    : List.of();
-        } else if (change instanceof TierChange.Restore restore) {
-            return restore(image, restore);
-        } else if (change instanceof TierChange.SkipAhead skip) {
-            return AfterRecovery.skips(image, Instant.ofEpochMilli(skip.nowMs()));
-        } else if (change instanceof TierChange.Adopt adopt) {
-            return adopt(image, adopt);
-        } else if (change instanceof TierChange.TakeOver taken) {
-            tiered(image, taken.topicId(), 0);
-            List<String> folders = Stream.concat(
-                            tiers.topic(taken.topicId()).adopted().stream(), taken.folders().stream())
-                    .distinct()
-                    .toList();
-            return changed(new TierEvent.FoldersAdopted(taken.topicId(), folders));
-        } else if (change instanceof TierChange.Repair repair) {
-            return repair(image, repair);
-        } else if (change instanceof TierChange.GiveWay stuck) {
-            requireLeader(image, broker, stuck.topicId(), stuck.partition(), stuck.leaderEpoch());
-            return new PartitionSweep(image, defaults)
-                    .at(List.of(new TopicPlace(stuck.topicId(), stuck.partition())), PartitionDraft::leaderNeedsStore);
-        } else if (change instanceof TierChange.ReportOutage outage) {
-            return tiers.cutOff().contains(broker) == outage.lasts()
-                    ? List.of()
-                    : changed(new TierEvent.OutageReported(broker, outage.lasts()));
-        }
-        return BackupDecisions.events(image, broker, change);
+        return switch (change) {
+            case TierChange.Publish publish -> publish(image, broker, publish);
+            case TierChange.Advance advance -> {
+                requireLeader(image, broker, advance.topicId(), advance.partition(), advance.leaderEpoch());
+                TierPointer stored = tiers.topic(advance.topicId()).pointer(advance.partition());
+                yield advance.start() <= stored.start() || stored.cut().isPresent()
+                        ? List.of()
+                        : moved(advance.topicId(), advance.partition(), stored.advancedTo(advance.start()));
+            }
+            case TierChange.BindStore bind -> bind(image, broker, bind);
+            case TierChange.ReportStore report -> {
+                boolean news = tiers.storeId().equals(Optional.of(report.storeId()))
+                        && tiers.reachedBy().contains(broker) != report.found();
+                yield news ? changed(new TierEvent.StoreReported(broker, report.found())) : List.of();
+            }
+            case TierChange.RemoveTombstone remove ->
+                tiers.tombstones().containsKey(remove.topicId())
+                        ? changed(new TierEvent.TombstoneRemoved(remove.topicId()))
+                        : List.of();
+            case TierChange.Restore restore -> restore(image, restore);
+            case TierChange.SkipAhead skip -> AfterRecovery.skips(image, Instant.ofEpochMilli(skip.nowMs()));
+            case TierChange.Adopt adopt -> adopt(image, adopt);
+            case TierChange.TakeOver taken -> {
+                tiered(image, taken.topicId(), 0);
+                List<String> folders = Stream.concat(
+                                tiers.topic(taken.topicId()).adopted().stream(), taken.folders().stream())
+                        .distinct()
+                        .toList();
+                yield changed(new TierEvent.FoldersAdopted(taken.topicId(), folders));
+            }
+            case TierChange.Repair repair -> repair(image, repair);
+            case TierChange.GiveWay stuck -> {
+                requireLeader(image, broker, stuck.topicId(), stuck.partition(), stuck.leaderEpoch());
+                yield new PartitionSweep(image, defaults)
+                        .at(
+                                List.of(new TopicPlace(stuck.topicId(), stuck.partition())),
+                                PartitionDraft::leaderNeedsStore);
+            }
+            case TierChange.ReportOutage outage ->
+                tiers.cutOff().contains(broker) == outage.lasts()
+                        ? List.of()
+                        : changed(new TierEvent.OutageReported(broker, outage.lasts()));
+            default -> BackupDecisions.events(image, broker, change);
+        };
     }
 
     /**

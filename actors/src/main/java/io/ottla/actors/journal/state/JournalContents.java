@@ -54,6 +54,6 @@ public final class JournalContents {
     }
 
     private EventStream writable(String persistenceId) {
-        return streams.computeIfAbsent(persistenceId, unused -> new EventStream());
+        return streams.computeIfAbsent(persistenceId, _ -> new EventStream());
     }
 }

@@ -139,8 +139,8 @@ public record VoterPlan(int mostVoters, long replaceAfterMs, UUID here) {
             List<VoterAt> voters, List<VoterAt> leaving, List<Standing> brokers, VoterRacks racks, Set<UUID> avoid) {
         Comparator<VoterCandidate> order = Comparator.comparing((VoterCandidate candidate) ->
                         leaving.stream().noneMatch(voter -> voter.nodeId() == candidate.nodeId()))
-                .thenComparing(racks::crowdingAt)
-                .thenComparing(VoterCandidate::nodeId);
+                .thenComparingInt(racks::crowdingAt)
+                .thenComparingInt(VoterCandidate::nodeId);
         return brokers.stream()
                 .map(Standing::candidate)
                 .filter(VoterCandidate::live)

@@ -33,7 +33,7 @@ public final class PairPatience {
 
     /** Something waits for this node and the peer. Returns whether one of them has to go now. */
     public boolean isOver(NodeAddress peer, long nowMs) {
-        if (nowMs - blockingSinceMs.computeIfAbsent(peer, unused -> nowMs) < stretch.applyAsLong(patienceMs)) {
+        if (nowMs - blockingSinceMs.computeIfAbsent(peer, _ -> nowMs) < stretch.applyAsLong(patienceMs)) {
             return false;
         }
         blockingSinceMs.clear();

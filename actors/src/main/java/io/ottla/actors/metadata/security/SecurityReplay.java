@@ -15,23 +15,21 @@ public final class SecurityReplay {
         var tokens = image.tokens();
         var quotas = image.quotas();
         var firstUser = image.firstUser();
-        if (event instanceof SecurityEvent.AclCreated created) {
-            acls = acls.plus(created.acl());
-        } else if (event instanceof SecurityEvent.AclDeleted deleted) {
-            acls = acls.minus(deleted.acl());
-        } else if (event instanceof SecurityEvent.CredentialChanged changed) {
-            users = NestedMaps.set(users, changed.user(), changed.mechanism(), changed.keys());
-        } else if (event instanceof SecurityEvent.TokenChanged changed) {
-            tokens = NestedMaps.set(tokens, changed.id(), changed.token());
-        } else if (event instanceof SecurityEvent.QuotaChanged changed) {
-            quotas = NestedMaps.set(quotas, changed.entity(), changed.key(), changed.value());
-        } else if (event instanceof SecurityEvent.FirstUserNamed named) {
-            firstUser = Optional.of(named.name());
-        } else if (event instanceof SecurityEvent.TokenRenewed renewed) {
-            Optional<Token> before = Optional.ofNullable(tokens.get(renewed.id()));
-            tokens = NestedMaps.set(tokens, renewed.id(), before.map(token -> token.withExpiry(renewed.expiryMs())));
-        } else {
-            throw new IllegalStateException("no replay rule for " + event);
+        switch (event) {
+            case SecurityEvent.AclCreated created -> acls = acls.plus(created.acl());
+            case SecurityEvent.AclDeleted deleted -> acls = acls.minus(deleted.acl());
+            case SecurityEvent.CredentialChanged changed ->
+                users = NestedMaps.set(users, changed.user(), changed.mechanism(), changed.keys());
+            case SecurityEvent.TokenChanged changed -> tokens = NestedMaps.set(tokens, changed.id(), changed.token());
+            case SecurityEvent.QuotaChanged changed ->
+                quotas = NestedMaps.set(quotas, changed.entity(), changed.key(), changed.value());
+            case SecurityEvent.FirstUserNamed named -> firstUser = Optional.of(named.name());
+            case SecurityEvent.TokenRenewed renewed -> {
+                Optional<Token> before = Optional.ofNullable(tokens.get(renewed.id()));
+                tokens =
+                        NestedMaps.set(tokens, renewed.id(), before.map(token -> token.withExpiry(renewed.expiryMs())));
+            }
+            default -> throw new IllegalStateException("no replay rule for " + event);
         }
         return new SecurityImage(acls, users, tokens, quotas, firstUser);
     }

@@ -80,71 +80,81 @@ public record TiersImage(
     }
 
     private TiersImage after(TierEvent event) {
-        if (event instanceof TierEvent.PointerMoved moved) {
-            TieredTopic was = topic(moved.topicId());
-            PMap<Integer, TierPointer> pointers = was.pointers().plus(moved.partition(), moved.pointer());
-            return with(moved.topicId(), new TieredTopic(was.enabled(), was.adopted(), was.origin(), pointers));
-        } else if (event instanceof TierEvent.TopicSwitched switched) {
-            TieredTopic was = topic(switched.topicId());
-            return with(
-                    switched.topicId(),
-                    new TieredTopic(switched.enabled(), was.adopted(), was.origin(), was.pointers()));
-        } else if (event instanceof TierEvent.FoldersAdopted adopted) {
-            TieredTopic was = topic(adopted.topicId());
-            return with(
-                    adopted.topicId(), new TieredTopic(was.enabled(), adopted.folders(), was.origin(), was.pointers()));
-        } else if (event instanceof TierEvent.TopicRestored restored) {
-            TieredTopic was = topic(restored.topicId());
-            return with(
-                    restored.topicId(),
-                    new TieredTopic(was.enabled(), was.adopted(), restored.origin(), was.pointers()));
-        } else if (event instanceof TierEvent.StoreBound bound) {
-            return new TiersImage(
-                    Optional.of(bound.storeId()),
-                    HashTreePSet.empty(),
-                    HashTreePSet.empty(),
-                    topics,
-                    tombstones,
-                    backups);
-        } else if (event instanceof TierEvent.StoreReported reported) {
-            int id = reported.brokerId();
-            return new TiersImage(
-                    storeId,
-                    reported.found() ? reachedBy.plus(id) : reachedBy.minus(id),
-                    cutOff,
-                    topics,
-                    tombstones,
-                    backups);
-        } else if (event instanceof TierEvent.OutageReported outage) {
-            int id = outage.brokerId();
-            return new TiersImage(
-                    storeId,
-                    reachedBy,
-                    outage.lasts() ? cutOff.plus(id) : cutOff.minus(id),
-                    topics,
-                    tombstones,
-                    backups);
-        } else if (event instanceof TierEvent.TombstoneLeft left) {
-            return new TiersImage(
-                    storeId,
-                    reachedBy,
-                    cutOff,
-                    topics.minus(left.topicId()),
-                    tombstones.plus(left.topicId(), new Tombstone(left.adopted(), left.pointers(), left.kept())),
-                    backups);
-        } else if (event instanceof TierEvent.TombstoneRemoved removed) {
-            return new TiersImage(storeId, reachedBy, cutOff, topics, tombstones.minus(removed.topicId()), backups);
-        } else if (event instanceof TierEvent.BackupChanged changed) {
-            PMap<Integer, TierPointer> loads = backup(changed.topicId()).loads();
-            return with(changed.topicId(), new TopicBackup(changed.copy(), changed.origin(), loads));
-        } else if (event instanceof TierEvent.LoadChanged changed) {
-            TopicBackup was = backup(changed.topicId());
-            PMap<Integer, TierPointer> loads = changed.load()
-                    .map(load -> was.loads().plus(changed.partition(), load))
-                    .orElseGet(() -> was.loads().minus(changed.partition()));
-            return with(changed.topicId(), new TopicBackup(was.copy(), was.origin(), loads));
-        }
-        throw new IllegalStateException("no replay rule for " + event);
+        return switch (event) {
+            case TierEvent.PointerMoved moved -> {
+                TieredTopic was = topic(moved.topicId());
+                PMap<Integer, TierPointer> pointers = was.pointers().plus(moved.partition(), moved.pointer());
+                yield with(moved.topicId(), new TieredTopic(was.enabled(), was.adopted(), was.origin(), pointers));
+            }
+            case TierEvent.TopicSwitched switched -> {
+                TieredTopic was = topic(switched.topicId());
+                yield with(
+                        switched.topicId(),
+                        new TieredTopic(switched.enabled(), was.adopted(), was.origin(), was.pointers()));
+            }
+            case TierEvent.FoldersAdopted adopted -> {
+                TieredTopic was = topic(adopted.topicId());
+                yield with(
+                        adopted.topicId(),
+                        new TieredTopic(was.enabled(), adopted.folders(), was.origin(), was.pointers()));
+            }
+            case TierEvent.TopicRestored restored -> {
+                TieredTopic was = topic(restored.topicId());
+                yield with(
+                        restored.topicId(),
+                        new TieredTopic(was.enabled(), was.adopted(), restored.origin(), was.pointers()));
+            }
+            case TierEvent.StoreBound bound ->
+                new TiersImage(
+                        Optional.of(bound.storeId()),
+                        HashTreePSet.empty(),
+                        HashTreePSet.empty(),
+                        topics,
+                        tombstones,
+                        backups);
+            case TierEvent.StoreReported reported -> {
+                int id = reported.brokerId();
+                yield new TiersImage(
+                        storeId,
+                        reported.found() ? reachedBy.plus(id) : reachedBy.minus(id),
+                        cutOff,
+                        topics,
+                        tombstones,
+                        backups);
+            }
+            case TierEvent.OutageReported outage -> {
+                int id = outage.brokerId();
+                yield new TiersImage(
+                        storeId,
+                        reachedBy,
+                        outage.lasts() ? cutOff.plus(id) : cutOff.minus(id),
+                        topics,
+                        tombstones,
+                        backups);
+            }
+            case TierEvent.TombstoneLeft left ->
+                new TiersImage(
+                        storeId,
+                        reachedBy,
+                        cutOff,
+                        topics.minus(left.topicId()),
+                        tombstones.plus(left.topicId(), new Tombstone(left.adopted(), left.pointers(), left.kept())),
+                        backups);
+            case TierEvent.TombstoneRemoved removed ->
+                new TiersImage(storeId, reachedBy, cutOff, topics, tombstones.minus(removed.topicId()), backups);
+            case TierEvent.BackupChanged changed -> {
+                PMap<Integer, TierPointer> loads = backup(changed.topicId()).loads();
+                yield with(changed.topicId(), new TopicBackup(changed.copy(), changed.origin(), loads));
+            }
+            case TierEvent.LoadChanged changed -> {
+                TopicBackup was = backup(changed.topicId());
+                PMap<Integer, TierPointer> loads = changed.load()
+                        .map(load -> was.loads().plus(changed.partition(), load))
+                        .orElseGet(() -> was.loads().minus(changed.partition()));
+                yield with(changed.topicId(), new TopicBackup(was.copy(), was.origin(), loads));
+            }
+            default -> throw new IllegalStateException("no replay rule for " + event);
+        };
     }
 
     private TiersImage with(Uuid id, TopicBackup backup) {

@@ -78,7 +78,7 @@ public final class UnforcedTopics {
     /** The node has replicas of this topic at its start. The page cache may have the only copy of their last records. */
     public void found(Uuid topic) {
         if (!notDurable.contains(topic)) {
-            ask(topic, forcing.computeIfAbsent(topic, unused -> new HashMap<>()));
+            ask(topic, forcing.computeIfAbsent(topic, _ -> new HashMap<>()));
         }
     }
 
@@ -123,7 +123,7 @@ public final class UnforcedTopics {
         for (PartitionHandle replica : here) {
             // A replica that is opening its log queues its commands, so it is asked only once.
             boolean listens = !checks.containsKey(replica) || replica.view() != null;
-            ForceCheck check = checks.computeIfAbsent(replica, unused -> new ForceCheck());
+            ForceCheck check = checks.computeIfAbsent(replica, _ -> new ForceCheck());
             if (!check.hasPassed()) {
                 passed = false;
                 if (listens) {

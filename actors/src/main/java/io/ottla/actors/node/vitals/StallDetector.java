@@ -23,7 +23,7 @@ public final class StallDetector {
     private static final Duration EVERY = Duration.ofMillis(300);
 
     /** A detector that never reports a pause, for a server that no cluster could fence. */
-    public static final StallDetector STEADY = new StallDetector(() -> 0, unused -> {});
+    public static final StallDetector STEADY = new StallDetector(() -> 0, _ -> {});
 
     private final LongSupplier nanoClock;
     private final LongSupplier dayClockMs;

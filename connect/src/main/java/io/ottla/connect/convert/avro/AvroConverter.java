@@ -63,7 +63,7 @@ public final class AvroConverter extends RegistryConverter<org.apache.avro.Schem
             SchemaText written = context().writerSchema(topic, framed.schema());
             SchemaText text = readerSchemas.of(
                     context(), topic, written, () -> parse(written).getFullName());
-            Plan plan = plans.get(List.of(topic, written, text), unused -> {
+            Plan plan = plans.get(List.of(topic, written, text), _ -> {
                 var avro = parse(text);
                 return new Plan(
                         SchemaVersions.add(

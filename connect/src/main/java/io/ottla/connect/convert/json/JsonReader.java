@@ -47,7 +47,7 @@ final class JsonReader extends RegistryDeserializer<SchemaAndValue> {
                 written,
                 () -> root(written).json().path("title").textValue());
         JsonNode json = JsonSchemaConverter.JSON.readTree(framed.bytes(), framed.begin(), framed.length());
-        Plan plan = plans.get(List.of(topic, text), unused -> plan(topic, text));
+        Plan plan = plans.get(List.of(topic, text), _ -> plan(topic, text));
         Schema schema = plan.schema();
         return new SchemaAndValue(
                 schema, schema == null ? schemaless(json) : plan.values().value(schema, json));

@@ -65,7 +65,7 @@ final class ProtoReader extends RegistryDeserializer<SchemaAndValue> {
         Descriptor type = parsed.getDescriptorForType();
         Schema schema = schemas.get(
                 List.of(topic, type),
-                unused -> SchemaVersions.add(
+                _ -> SchemaVersions.add(
                         new FromProto(Options.of(context().settings().originals())).root(type),
                         context(),
                         topic,

@@ -178,7 +178,7 @@ final class ProtoText {
 
     private String nest(String wanted, Schema struct, Schema parent, Map<String, String> nested) {
         String name = parent.field(wanted) == null ? wanted : wanted + "Message";
-        nested.computeIfAbsent(name + ConnectData.identity(struct), unused -> message(name, struct));
+        nested.computeIfAbsent(name + ConnectData.identity(struct), _ -> message(name, struct));
         return name;
     }
 

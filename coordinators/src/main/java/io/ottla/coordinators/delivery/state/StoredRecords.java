@@ -25,7 +25,7 @@ record StoredRecords(long wallAheadMs) {
             boolean open = !batch.state().isFinal() && batch.state() != DeliveryState.ARCHIVING;
             Standing standing = standing(batch, rules, nowMs)
                     .expiredBefore(open && retried && !batch.note().onlyReleased());
-            records.change(batch.first(), batch.last(), unused -> standing);
+            records.change(batch.first(), batch.last(), _ -> standing);
         }
         return records;
     }

@@ -52,17 +52,18 @@ final class ShareRecordCodec {
     private ShareRecordCodec() {}
 
     static byte[] key(ShareRecord record) {
-        if (record instanceof ShareRecord.Subscribed member) {
-            return key(MEMBER, record).string(member.memberId()).toBytes();
-        } else if (record instanceof ShareRecord.Targeted member) {
-            return key(TARGET, record).string(member.memberId()).toBytes();
-        } else if (record instanceof ShareRecord.Assigned member) {
-            return key(CURRENT, record).string(member.memberId()).toBytes();
-        } else if (record instanceof ShareRecord.States) {
-            return key(STATES, record).toBytes();
-        }
-        return key(record instanceof ShareRecord.GroupEpoch ? GROUP : TARGET_EPOCH, record)
-                .toBytes();
+        return switch (record) {
+            case ShareRecord.Subscribed member ->
+                key(MEMBER, record).string(member.memberId()).toBytes();
+            case ShareRecord.Targeted member ->
+                key(TARGET, record).string(member.memberId()).toBytes();
+            case ShareRecord.Assigned member ->
+                key(CURRENT, record).string(member.memberId()).toBytes();
+            case ShareRecord.States _ -> key(STATES, record).toBytes();
+            default ->
+                key(record instanceof ShareRecord.GroupEpoch ? GROUP : TARGET_EPOCH, record)
+                        .toBytes();
+        };
     }
 
     private static FieldWriter key(int kind, ShareRecord record) {
@@ -70,21 +71,20 @@ final class ShareRecordCodec {
     }
 
     static byte @Nullable [] value(ShareRecord record) {
-        if (record instanceof ShareRecord.Subscribed member) {
-            return value(member.value(), ShareRecordCodec::write);
-        } else if (record instanceof ShareRecord.Targeted member) {
-            return value(member.value(), (out, target) -> write(out, target, topic -> {}));
-        } else if (record instanceof ShareRecord.Assigned member) {
-            return value(member.value(), ShareRecordCodec::write);
-        } else if (record instanceof ShareRecord.States states) {
-            return states.value().map(ShareRecordCodec::value).orElse(null);
-        } else if (record instanceof ShareRecord.GroupEpoch group) {
-            return value(group.value(), (out, stamp) -> out.int32(stamp.epoch()).int64(stamp.mark()));
-        }
-        return ((ShareRecord.TargetEpoch) record)
-                .value()
-                .map(stamp -> ConsumerEpochFormat.write(stamp.epoch(), stamp.mark()))
-                .orElse(null);
+        return switch (record) {
+            case ShareRecord.Subscribed member -> value(member.value(), ShareRecordCodec::write);
+            case ShareRecord.Targeted member -> value(member.value(), (out, target) -> write(out, target, topic -> {}));
+            case ShareRecord.Assigned member -> value(member.value(), ShareRecordCodec::write);
+            case ShareRecord.States states ->
+                states.value().map(ShareRecordCodec::value).orElse(null);
+            case ShareRecord.GroupEpoch group ->
+                value(group.value(), (out, stamp) -> out.int32(stamp.epoch()).int64(stamp.mark()));
+            default ->
+                ((ShareRecord.TargetEpoch) record)
+                        .value()
+                        .map(stamp -> ConsumerEpochFormat.write(stamp.epoch(), stamp.mark()))
+                        .orElse(null);
+        };
     }
 
     private static <T> byte @Nullable [] value(Optional<T> value, BiConsumer<FieldWriter, T> fields) {
@@ -210,7 +210,7 @@ final class ShareRecordCodec {
 
     private static PartitionSet partitions(FieldReader in, Consumer<Uuid> afterId) {
         PartitionSet.Builder all = new PartitionSet.Builder();
-        List<Uuid> unused = in.structs(() -> {
+        List<Uuid> _ = in.structs(() -> {
             Uuid topic = in.uuid();
             afterId.accept(topic);
             in.array(in::int32).forEach(number -> all.add(topic, number));

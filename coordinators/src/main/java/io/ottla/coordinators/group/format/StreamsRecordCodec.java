@@ -40,17 +40,18 @@ final class StreamsRecordCodec {
     private StreamsRecordCodec() {}
 
     static byte[] key(StreamsRecord record) {
-        if (record instanceof StreamsRecord.Joined member) {
-            return key(MEMBER, record).string(member.memberId()).toBytes();
-        } else if (record instanceof StreamsRecord.Targeted member) {
-            return key(TARGET, record).string(member.memberId()).toBytes();
-        } else if (record instanceof StreamsRecord.Assigned member) {
-            return key(CURRENT, record).string(member.memberId()).toBytes();
-        } else if (record instanceof StreamsRecord.TopologySet) {
-            return key(TOPOLOGY, record).toBytes();
-        }
-        return key(record instanceof StreamsRecord.GroupEpoch ? GROUP : TARGET_EPOCH, record)
-                .toBytes();
+        return switch (record) {
+            case StreamsRecord.Joined member ->
+                key(MEMBER, record).string(member.memberId()).toBytes();
+            case StreamsRecord.Targeted member ->
+                key(TARGET, record).string(member.memberId()).toBytes();
+            case StreamsRecord.Assigned member ->
+                key(CURRENT, record).string(member.memberId()).toBytes();
+            case StreamsRecord.TopologySet _ -> key(TOPOLOGY, record).toBytes();
+            default ->
+                key(record instanceof StreamsRecord.GroupEpoch ? GROUP : TARGET_EPOCH, record)
+                        .toBytes();
+        };
     }
 
     private static FieldWriter key(int kind, StreamsRecord record) {
@@ -58,21 +59,19 @@ final class StreamsRecordCodec {
     }
 
     static byte @Nullable [] value(StreamsRecord record) {
-        if (record instanceof StreamsRecord.Joined member) {
-            return value(member.value(), StreamsRecordCodec::write);
-        } else if (record instanceof StreamsRecord.Targeted member) {
-            return value(member.value(), TasksFormat::writeTarget);
-        } else if (record instanceof StreamsRecord.Assigned member) {
-            return value(member.value(), TasksFormat::writeAssignment);
-        } else if (record instanceof StreamsRecord.TopologySet topology) {
-            return value(topology.value(), TopologyFormat::write);
-        } else if (record instanceof StreamsRecord.GroupEpoch group) {
-            return group.value().map(StreamsRecordCodec::bytes).orElse(null);
-        }
-        return ((StreamsRecord.TargetEpoch) record)
-                .value()
-                .map(computed -> ConsumerEpochFormat.write(computed.epoch(), computed.atMs()))
-                .orElse(null);
+        return switch (record) {
+            case StreamsRecord.Joined member -> value(member.value(), StreamsRecordCodec::write);
+            case StreamsRecord.Targeted member -> value(member.value(), TasksFormat::writeTarget);
+            case StreamsRecord.Assigned member -> value(member.value(), TasksFormat::writeAssignment);
+            case StreamsRecord.TopologySet topology -> value(topology.value(), TopologyFormat::write);
+            case StreamsRecord.GroupEpoch group ->
+                group.value().map(StreamsRecordCodec::bytes).orElse(null);
+            default ->
+                ((StreamsRecord.TargetEpoch) record)
+                        .value()
+                        .map(computed -> ConsumerEpochFormat.write(computed.epoch(), computed.atMs()))
+                        .orElse(null);
+        };
     }
 
     private static <T> byte @Nullable [] value(Optional<T> value, BiConsumer<FieldWriter, T> fields) {

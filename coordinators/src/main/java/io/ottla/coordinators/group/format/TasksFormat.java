@@ -88,7 +88,7 @@ final class TasksFormat {
     /** The tasks with their epochs. A task without one has the member's. */
     private static Map<Task, Integer> readSet(FieldReader in, int memberEpoch) {
         Map<Task, Integer> tasks = new HashMap<>();
-        List<String> unused = in.array(() -> {
+        List<String> _ = in.array(() -> {
             String subtopology = in.compactString();
             List<Integer> partitions = in.array(in::int32);
             List<Integer> epochs = new ArrayList<>();

@@ -55,7 +55,7 @@ final class GroupOffsets {
     }
 
     void putPending(long producerId, TopicPartition partition, CommittedOffset offset) {
-        put(pending.computeIfAbsent(producerId, unused -> new CompactTable<>()), partition, offset, commits++);
+        put(pending.computeIfAbsent(producerId, _ -> new CompactTable<>()), partition, offset, commits++);
     }
 
     /** The transaction of a producer has ended: its offsets count from now on, or are forgotten. */

@@ -87,65 +87,67 @@ final class MemberSizes {
     }
 
     private static @Nullable Size ofConsumers(ConsumerRecord record) {
-        if (record instanceof ConsumerRecord.MemberSubscribed member) {
-            return new Size(
-                    Kind.SUBSCRIPTION,
-                    member.memberId(),
-                    Optional.of(text(member.subscription())
-                            + names(member.subscription().topicNames())));
-        } else if (record instanceof ConsumerRecord.MemberRemoved member) {
-            return new Size(Kind.SUBSCRIPTION, member.memberId(), Optional.empty());
-        } else if (record instanceof ConsumerRecord.MemberTargeted member) {
-            return new Size(Kind.TARGET, member.memberId(), Optional.of(partitions(member.target())));
-        } else if (record instanceof ConsumerRecord.MemberTargetRemoved member) {
-            return new Size(Kind.TARGET, member.memberId(), Optional.empty());
-        } else if (record instanceof ConsumerRecord.PatternResolved pattern) {
-            return new Size(
-                    Kind.PATTERN,
-                    pattern.pattern(),
-                    Optional.of(names(pattern.resolved().topics())));
-        } else if (record instanceof ConsumerRecord.PatternRemoved pattern) {
-            return new Size(Kind.PATTERN, pattern.pattern(), Optional.empty());
-        }
-        return null;
+        return switch (record) {
+            case ConsumerRecord.MemberSubscribed member ->
+                new Size(
+                        Kind.SUBSCRIPTION,
+                        member.memberId(),
+                        Optional.of(text(member.subscription())
+                                + names(member.subscription().topicNames())));
+            case ConsumerRecord.MemberRemoved member ->
+                new Size(Kind.SUBSCRIPTION, member.memberId(), Optional.empty());
+            case ConsumerRecord.MemberTargeted member ->
+                new Size(Kind.TARGET, member.memberId(), Optional.of(partitions(member.target())));
+            case ConsumerRecord.MemberTargetRemoved member ->
+                new Size(Kind.TARGET, member.memberId(), Optional.empty());
+            case ConsumerRecord.PatternResolved pattern ->
+                new Size(
+                        Kind.PATTERN,
+                        pattern.pattern(),
+                        Optional.of(names(pattern.resolved().topics())));
+            case ConsumerRecord.PatternRemoved pattern -> new Size(Kind.PATTERN, pattern.pattern(), Optional.empty());
+            default -> null;
+        };
     }
 
     private static @Nullable Size ofShare(ShareRecord record) {
-        if (record instanceof ShareRecord.Subscribed member) {
-            return new Size(
-                    Kind.SUBSCRIPTION,
-                    member.memberId(),
-                    member.value().map(one -> text(one) + names(one.topicNames())));
-        } else if (record instanceof ShareRecord.Targeted member) {
-            return new Size(Kind.TARGET, member.memberId(), member.value().map(MemberSizes::partitions));
-        } else if (record instanceof ShareRecord.States states) {
-            return new Size(
-                    Kind.STATES,
-                    "",
-                    states.value()
-                            .map(all -> (long) SHARE_PARTITION_BYTES
-                                    * (all.initializing().size()
-                                            + all.initialized().size())));
-        }
-        return null;
+        return switch (record) {
+            case ShareRecord.Subscribed member ->
+                new Size(
+                        Kind.SUBSCRIPTION,
+                        member.memberId(),
+                        member.value().map(one -> text(one) + names(one.topicNames())));
+            case ShareRecord.Targeted member ->
+                new Size(Kind.TARGET, member.memberId(), member.value().map(MemberSizes::partitions));
+            case ShareRecord.States states ->
+                new Size(
+                        Kind.STATES,
+                        "",
+                        states.value()
+                                .map(all -> (long) SHARE_PARTITION_BYTES
+                                        * (all.initializing().size()
+                                                + all.initialized().size())));
+            default -> null;
+        };
     }
 
     private static @Nullable Size ofStreams(StreamsRecord record) {
-        if (record instanceof StreamsRecord.Joined member) {
-            return new Size(Kind.SUBSCRIPTION, member.memberId(), member.value().map(one -> 2 * text(one)));
-        } else if (record instanceof StreamsRecord.Targeted member) {
-            return new Size(
-                    Kind.TARGET,
-                    member.memberId(),
-                    member.value()
-                            .map(tasks -> (long) TASK_BYTES
-                                    * (tasks.active().size()
-                                            + tasks.standby().size()
-                                            + tasks.warmup().size())));
-        } else if (record instanceof StreamsRecord.TopologySet topology) {
-            return new Size(Kind.TOPOLOGY, "", topology.value().map(one -> 2 * text(one)));
-        }
-        return null;
+        return switch (record) {
+            case StreamsRecord.Joined member ->
+                new Size(Kind.SUBSCRIPTION, member.memberId(), member.value().map(one -> 2 * text(one)));
+            case StreamsRecord.Targeted member ->
+                new Size(
+                        Kind.TARGET,
+                        member.memberId(),
+                        member.value()
+                                .map(tasks -> (long) TASK_BYTES
+                                        * (tasks.active().size()
+                                                + tasks.standby().size()
+                                                + tasks.warmup().size())));
+            case StreamsRecord.TopologySet topology ->
+                new Size(Kind.TOPOLOGY, "", topology.value().map(one -> 2 * text(one)));
+            default -> null;
+        };
     }
 
     private static long names(Collection<String> names) {

@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 public record Answer<T>(Reply<T> to, T value, Function<Errors, T> otherwise) {
     /** An answer that is the same whatever becomes of the records. */
     public static <T> Answer<T> always(Reply<T> to, T value) {
-        return new Answer<>(to, value, unused -> value);
+        return new Answer<>(to, value, _ -> value);
     }
 
     /** Gives it. */

@@ -55,7 +55,7 @@ public final class ShareState implements Entity {
     @Override
     public Outcome decide(CoordinatorCommand command, Moment now) {
         if (!(command instanceof StateCommand.Call call)) {
-            return topicExists.test(id.topicId()) ? Outcome.NOTHING : delete(unused -> {});
+            return topicExists.test(id.topicId()) ? Outcome.NOTHING : delete(_ -> {});
         }
         StateRequest request = call.request();
         if (request instanceof StateRequest.Initialize initialize) {
@@ -186,7 +186,7 @@ public final class ShareState implements Entity {
 
     private Outcome delete(Reply<StateAnswer> reply) {
         Outcome.Builder out = new Outcome.Builder();
-        stored.ifPresent(unused -> out.write(new StateRecord(id, Optional.empty())));
+        stored.ifPresent(_ -> out.write(new StateRecord(id, Optional.empty())));
         usedSlots.stream().forEach(slot -> out.write(new StateUpdate(id, slot, Optional.empty())));
         out.answer(reply, StateAnswer.of(Errors.NONE), StateAnswer::of);
         return out.build();

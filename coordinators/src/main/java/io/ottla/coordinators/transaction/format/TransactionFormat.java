@@ -53,7 +53,7 @@ final class TransactionFormat {
         Map<String, Set<Integer>> topics = new TreeMap<>();
         transaction
                 .partitions()
-                .forEach(partition -> topics.computeIfAbsent(partition.topic(), unused -> new TreeSet<>())
+                .forEach(partition -> topics.computeIfAbsent(partition.topic(), _ -> new TreeSet<>())
                         .add(partition.partition()));
         out.unsignedVarint(topics.size() + 1);
         topics.forEach((topic, partitions) -> {

@@ -37,7 +37,7 @@ public final class ClusterReach {
     void suspect(Throwable failure) {
         Throwable cause = Futures.unwrap(failure);
         if (cause instanceof TimeoutException || cause instanceof DisconnectException) {
-            var unused = tryAgain();
+            var _ = tryAgain();
         }
     }
 

@@ -84,7 +84,7 @@ public final class TopicDirectory {
 
     /** The write reports a failure itself, when its time is over. */
     private void lookUpAgain(String topic) {
-        var unused = CompletableFuture.completedFuture(topic)
+        var _ = CompletableFuture.completedFuture(topic)
                 .thenCompose(this::lookUp)
                 .whenComplete((count, failure) -> {
                     if (failure != null && Futures.unwrap(failure) instanceof UnknownTopicOrPartitionException) {

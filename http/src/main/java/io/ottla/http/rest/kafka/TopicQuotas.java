@@ -116,7 +116,7 @@ public final class TopicQuotas {
         if (!allSending.hasRoom(key.principal(), task.bytes())) {
             return Admission.REFUSED;
         }
-        Topic topic = topics.computeIfAbsent(key, unused -> new Topic());
+        Topic topic = topics.computeIfAbsent(key, _ -> new Topic());
         if (topic.bytes < bytesPerTopic) {
             topic.bytes += task.bytes();
             allSending.add(key.principal(), task.bytes());

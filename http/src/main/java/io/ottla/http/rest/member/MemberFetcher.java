@@ -133,7 +133,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     /** The next offset to give out, for the assigned partitions whose position is known without waiting. */
     Map<TopicPartition, Long> knownPositions() {
         if (consumer != null) {
-            var unused = followAssignment();
+            var _ = followAssignment();
         }
         return positionsRead();
     }
@@ -364,17 +364,20 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     private void subscribe(Consumer<byte[], byte[]> open) {
         Interest interest = descriptor.interest();
         matching = null;
-        if (interest instanceof Interest.Topics wanted) {
-            open.subscribe(wanted.topics(), this);
-        } else if (interest instanceof Interest.Matching wanted) {
-            matching = new MatchingTopics(wanted.pattern());
-            open.subscribe(matching.news(open).orElse(MatchingTopics.NONE), this);
-        } else if (interest instanceof Interest.Partitions wanted) {
-            open.assign(wanted.partitions());
-            onPartitionsAssigned(wanted.partitions());
-        } else {
-            open.unsubscribe();
-            held.set(0);
+        switch (interest) {
+            case Interest.Topics wanted -> open.subscribe(wanted.topics(), this);
+            case Interest.Matching wanted -> {
+                matching = new MatchingTopics(wanted.pattern());
+                open.subscribe(matching.news(open).orElse(MatchingTopics.NONE), this);
+            }
+            case Interest.Partitions wanted -> {
+                open.assign(wanted.partitions());
+                onPartitionsAssigned(wanted.partitions());
+            }
+            default -> {
+                open.unsubscribe();
+                held.set(0);
+            }
         }
     }
 

@@ -155,7 +155,7 @@ public final class MemberService implements AutoCloseable {
         };
         Supplier<CompletionStage<HttpResponse>> here = () -> {
             // The member takes its messages in order. One that does not run has nothing to commit.
-            var unused = members.execute(id, false, last);
+            var _ = members.execute(id, false, last);
             return ownership.delete(id).thenApply(removed -> answer.get());
         };
         return route(new Routed(call, id, ByteString.emptyByteString(), false, here), 1);

@@ -154,7 +154,7 @@ final class Receipts {
     }
 
     private synchronized void store(MemberId id, String ticket, Delivery delivery) {
-        Map<String, Delivery> own = tickets.computeIfAbsent(id, unused -> new LinkedHashMap<>());
+        Map<String, Delivery> own = tickets.computeIfAbsent(id, _ -> new LinkedHashMap<>());
         own.put(ticket, delivery);
         trim(own, MAX_TICKETS_PER_MEMBER);
         trim(tickets, MAX_MEMBERS);

@@ -102,7 +102,7 @@ final class AcknowledgementSender {
 
     private boolean joinsRequest(AcknowledgementBatch acknowledgement) {
         NavigableMap<Long, AcknowledgementBatch> others =
-                sent.computeIfAbsent(acknowledgement.first().partition(), unused -> new TreeMap<>());
+                sent.computeIfAbsent(acknowledgement.first().partition(), _ -> new TreeMap<>());
         boolean fits = others.isEmpty()
                 || !(alone.contains(acknowledgement)
                         || alone.contains(others.firstEntry().getValue()));

@@ -80,7 +80,7 @@ public final class Acknowledgements {
                         receipt.node(), "its address leads to another node; check ottla.http.advertised.url"));
             } else {
                 elsewhere
-                        .computeIfAbsent(receipt.node(), unused -> new ArrayList<>())
+                        .computeIfAbsent(receipt.node(), _ -> new ArrayList<>())
                         .add(new Forwarded(entry, outcome));
             }
         }

@@ -125,7 +125,7 @@ final class LeaseCalls {
             if (nowMs >= call.giveUpAtMs) {
                 refuse(call, QueueErrors.unconfirmed(call.failure));
             } else if (leader != null && nowMs >= call.dueMs && !busy.contains(leader)) {
-                due.computeIfAbsent(leader, unused -> new ArrayList<>()).add(call);
+                due.computeIfAbsent(leader, _ -> new ArrayList<>()).add(call);
             }
         }
         due.forEach((leader, calls) -> send(leader, calls.subList(0, Math.min(MAX_IN_REQUEST, calls.size()))));

@@ -68,7 +68,7 @@ public final class NamedMember implements AutoCloseable {
         List<Held> leased = answered();
         for (long leftMs = wait.toMillis(); leased.isEmpty() && leftMs >= 0; ) {
             long waitMs = leftMs;
-            topics.forEach(queue -> openRequests.computeIfAbsent(queue, unused -> ask(queue, waitMs)));
+            topics.forEach(queue -> openRequests.computeIfAbsent(queue, _ -> ask(queue, waitMs)));
             await(
                     CompletableFuture.anyOf(openRequests.values().stream()
                             .map(OpenRequest::answer)

@@ -76,7 +76,7 @@ public final class Queues implements AutoCloseable {
     public synchronized void drain(Worker worker) {
         worker.drain();
         QueueMember member = byQueue.get(worker.queue);
-        boolean unused = member != null && member.unpark(worker);
+        var _ = member != null && member.unpark(worker);
     }
 
     /** Sends a verdict to the lease's partition; see {@link StoredLeases#sendVerdict}. */
@@ -106,7 +106,7 @@ public final class Queues implements AutoCloseable {
                                     + " combinations of user, share group and topic, and you have your share of ottla.rest.consumer.max.instances; retry, or use another node"));
         } else {
             QueueMember member = new QueueMember(queue, random.nextLong() >>> 1, settings, this::forget);
-            boolean unused = takes.test(member);
+            var _ = takes.test(member);
             Thread thread = new Thread(member, "ottla-rest-queue");
             thread.setDaemon(true);
             thread.start();

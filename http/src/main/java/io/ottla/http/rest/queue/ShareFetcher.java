@@ -80,7 +80,7 @@ final class ShareFetcher {
         leaders = newLeaders;
         leaders.keySet()
                 .forEach(leader -> sessions.computeIfAbsent(
-                        leader, unused -> new LeaderSession(member, id, leader, new FetchBackoff())));
+                        leader, _ -> new LeaderSession(member, id, leader, new FetchBackoff())));
     }
 
     /** Sends acknowledgements, and replaces sessions that have ended. */

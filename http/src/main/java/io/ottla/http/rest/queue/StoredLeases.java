@@ -104,7 +104,7 @@ final class StoredLeases {
                         return new Answer(Status.GONE, 0);
                     }));
         }
-        var unused = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+        var _ = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenRun(() -> {
                     // The worker is told the lease less the whole seconds that the grant has taken.
                     long waitedMs = (MemberContext.nowMs() - askedMs) / 1_000 * 1_000;
@@ -137,7 +137,7 @@ final class StoredLeases {
     }
 
     private void giveBack(StoredLease lease) {
-        var unused = calls.send(lease, AcknowledgementBatch.UNUSED, LeaseCalls.BY_SETTING, "");
+        var _ = calls.send(lease, AcknowledgementBatch.UNUSED, LeaseCalls.BY_SETTING, "");
     }
 
     private void track(Granted lease) {
@@ -155,7 +155,7 @@ final class StoredLeases {
         CompletableFuture<Answer> sent = verdict.begun()
                 ? calls.send(lease, verdict.type().id, verdict.durationMs().orElse(otherwiseMs), verdict.reason())
                 : calls.send(lease, AcknowledgementBatch.UNUSED, UNBEGUN_DELAY_MS, "");
-        var unused = sent.whenComplete((answer, failure) -> {
+        var _ = sent.whenComplete((answer, failure) -> {
             if (failure != null) {
                 result.completeExceptionally(failure);
                 return;
@@ -183,7 +183,7 @@ final class StoredLeases {
 
     private void poll(Granted lease) {
         lease.polling = true;
-        var unused = calls.send(lease.lease, LeaseCalls.LOOK, LeaseCalls.BY_SETTING, "")
+        var _ = calls.send(lease.lease, LeaseCalls.LOOK, LeaseCalls.BY_SETTING, "")
                 .whenComplete((answer, failure) -> {
                     lease.polling = false;
                     lease.polledAtMs = MemberContext.nowMs();

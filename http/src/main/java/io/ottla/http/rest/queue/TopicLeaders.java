@@ -101,7 +101,7 @@ final class TopicLeaders {
         for (MetadataResponse.PartitionMetadata partition : topic.partitionMetadata()) {
             Optional<Node> leader = partition.leaderId.map(response.brokersById()::get);
             if (leader.isPresent()) {
-                leaders.computeIfAbsent(leader.get(), unused -> new HashSet<>()).add(partition.partition());
+                leaders.computeIfAbsent(leader.get(), _ -> new HashSet<>()).add(partition.partition());
             } else {
                 leaderless = Optional.of("partition " + partition.partition() + " has no leader");
             }

@@ -66,7 +66,7 @@ public final class BoundsLookups {
     }
 
     private void start(Question question, CompletableFuture<TopicBounds> answer) {
-        var unused = CompletableFuture.completedFuture(question)
+        var _ = CompletableFuture.completedFuture(question)
                 .thenCompose(this::ask)
                 .whenComplete((bounds, failure) -> {
                     CompletableFuture<TopicBounds> next;

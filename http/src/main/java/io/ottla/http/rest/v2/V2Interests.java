@@ -55,7 +55,7 @@ record V2Interests(MemberService members) {
         ObjectNode answer = Json.object();
         ArrayNode partitions = answer.putArray("partitions");
         consumer.assignment().stream()
-                .sorted(Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition))
+                .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
                 .forEach(partition ->
                         partitions.addObject().put("topic", partition.topic()).put("partition", partition.partition()));
         return V2Consumers.answered(Json.response(200, V2Types.answer(call), answer));

@@ -81,7 +81,7 @@ record GroupAccess(ClusterAccess cluster) {
                     committed.getOrDefault(partition, 0L),
                     end.offset())));
             lags.sort(Comparator.comparing((Lag lag) -> lag.partition().topic())
-                    .thenComparing(lag -> lag.partition().partition()));
+                    .thenComparingInt(lag -> lag.partition().partition()));
             return lags;
         });
     }

@@ -107,7 +107,7 @@ record GroupEndpoints(ClusterAccess cluster, GroupAccess groups) {
 
     private static List<TopicPartition> sorted(Collection<TopicPartition> partitions) {
         return partitions.stream()
-                .sorted(Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition))
+                .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
                 .toList();
     }
 

@@ -27,7 +27,7 @@ record QueueDescription(ClusterAccess cluster, CallPool pool) {
         return Endpoint.get(
                         QueueEndpoints.GROUP + "/topics/{topic_name}",
                         "Describe a queue",
-                        cluster.in((call, links) -> Endpoint.blocking(pool, unused -> describe(call, links))
+                        cluster.in((call, links) -> Endpoint.blocking(pool, _ -> describe(call, links))
                                 .handle(call)))
                 .answering("KafkaQueue");
     }

@@ -62,15 +62,14 @@ public final class MirrorRecords {
                 .mapToInt(field -> field instanceof String text ? 2 + 3 * text.length() : 8)
                 .sum());
         for (Object field : fields) {
-            if (field instanceof String text) {
-                byte[] encoded = text.getBytes(UTF_8);
-                out.putShort((short) encoded.length).put(encoded);
-            } else if (field instanceof Short number) {
-                out.putShort(number);
-            } else if (field instanceof Integer number) {
-                out.putInt(number);
-            } else {
-                out.putLong((Long) field);
+            switch (field) {
+                case String text -> {
+                    byte[] encoded = text.getBytes(UTF_8);
+                    out.putShort((short) encoded.length).put(encoded);
+                }
+                case Short number -> out.putShort(number);
+                case Integer number -> out.putInt(number);
+                default -> out.putLong((Long) field);
             }
         }
         byte[] bytes = new byte[out.position()];

@@ -76,7 +76,7 @@ public record LinkAdmin(Admin admin) {
             String name, LinkAction action, Map<String, String> set, Collection<String> unset, boolean dryRun) {
         List<AlterConfigOp> changes = operations(action, set);
         unset.forEach(key -> changes.add(new AlterConfigOp(new ConfigEntry(key, ""), AlterConfigOp.OpType.DELETE)));
-        var unused = alter("/links/", Map.of(name, changes), dryRun).all();
+        var _ = alter("/links/", Map.of(name, changes), dryRun).all();
     }
 
     /** The names of a link's topics, including those that failed over. */
@@ -106,7 +106,7 @@ public record LinkAdmin(Admin admin) {
 
     /** Applies an action to one topic, and throws its refusal. */
     public void changeMirror(MirrorAction action, String topic, Map<String, String> arguments, boolean dryRun) {
-        var unused = alter("/mirrors/", Map.of(topic, operations(action, arguments)), dryRun)
+        var _ = alter("/mirrors/", Map.of(topic, operations(action, arguments)), dryRun)
                 .all();
     }
 

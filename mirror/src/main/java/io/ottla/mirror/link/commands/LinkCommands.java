@@ -106,7 +106,7 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
             throw new InvalidRequestException("a link cannot be named " + name + ": use letters or digits");
         }
         LinkSettings.checkNames(given.keySet());
-        var unused = new LinkSettings(given);
+        var _ = new LinkSettings(given);
         Link link = new Link(name, given, Set.of());
         store(link, "unknown", true);
         return link;
@@ -122,7 +122,7 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
     void alter(String name, Map<String, String> set, Set<String> unset) {
         LinkSettings.checkNames(set.keySet());
         LinkSettings.checkNames(unset);
-        var unused = new LinkSettings(set);
+        var _ = new LinkSettings(set);
         Map<String, String> values = new HashMap<>(set);
         Set<String> removed = new HashSet<>(unset);
         // Without a value, the link would count as one of 0.1.0.

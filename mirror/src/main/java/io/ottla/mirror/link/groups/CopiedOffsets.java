@@ -141,8 +141,7 @@ public final class CopiedOffsets {
         if (!topicExists) {
             new CompactedTopic(TOPIC, REPLICAS, RECORD_BYTES).ensure(target.admin());
             var segments = new AlterConfigOp(new ConfigEntry("segment.bytes", SEGMENT_BYTES), AlterConfigOp.OpType.SET);
-            var unused =
-                    target.alter("", Map.of(TOPIC, List.of(segments)), false).all();
+            var _ = target.alter("", Map.of(TOPIC, List.of(segments)), false).all();
         }
         topicExists = false;
         Producer<byte[], byte[]> writer = producer.get();

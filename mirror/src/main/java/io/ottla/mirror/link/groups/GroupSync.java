@@ -146,7 +146,7 @@ public final class GroupSync {
                     "cannot copy the offsets of group " + first.getKey() + ": " + Answers.reason(first.getValue()));
         }
         ends.failures().values().removeIf(PolicyViolationException.class::isInstance);
-        var unused = ends.all();
+        var _ = ends.all();
         result(listed.all());
         previous.retain(Set.copyOf(groups), Set.copyOf(MirrorTopic.namesOf(all)));
     }

@@ -40,7 +40,7 @@ public final class PassedGaps {
                 .forEach((partition, offset) -> arguments
                         .computeIfAbsent(partition.topic(), topic -> new HashMap<>(Map.of("only", "passed")))
                         .put(partition.partition() + ".passed.offset", offset.toString()));
-        var unused = new Answers<>(Map.of(), target.changeMirrors(MirrorAction.ACCEPT, arguments, false)).all();
+        var _ = new Answers<>(Map.of(), target.changeMirrors(MirrorAction.ACCEPT, arguments, false)).all();
     }
 
     /** The lowest offset in each of the partitions that some group reads. */

@@ -72,7 +72,7 @@ final class ReplicaChoice {
         left.removeAll(chosen);
         while (chosen.size() < factor && !left.isEmpty()) {
             Integer best = Collections.min(left, order);
-            left.remove(best);
+            left.remove(/* element */ best);
             chosen.add(best);
         }
     }

@@ -87,7 +87,7 @@ public final class FetchingReader implements RecordReader {
         }
         fetches.leaders.expectOnly(fetches.partitions.keySet());
         if (fetches.partitions.isEmpty()) {
-            var unused = fetches.takeFailure();
+            var _ = fetches.takeFailure();
         }
     }
 

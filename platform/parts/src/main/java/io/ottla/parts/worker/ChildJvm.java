@@ -169,7 +169,7 @@ public final class ChildJvm {
                     .completeOnTimeout(false, spoke ? 0 : 1, TimeUnit.SECONDS)
                     .join();
             drained.complete(null);
-            var unused = stop();
+            var _ = stop();
         }
     }
 

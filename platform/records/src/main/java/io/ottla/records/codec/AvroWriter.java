@@ -293,6 +293,7 @@ final class AvroWriter {
         out.writeArrayEnd();
     }
 
+    @SuppressWarnings("UndefinedEquals") // Avro takes any text as a key, and these are all strings
     private void entries(Schema type, JsonNode value, String path, BinaryEncoder out) throws IOException {
         require(value.isObject(), path, "an object", value);
         // The bytes of a key choose its partition, so the standard form has the order of Avro's own decoder.

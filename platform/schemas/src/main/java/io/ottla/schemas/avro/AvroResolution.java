@@ -44,7 +44,7 @@ final class AvroResolution {
     }
 
     private List<Problem> walk(Schema reader, Schema writer) {
-        Map<Schema, List<Problem>> ofReader = known.computeIfAbsent(reader, unused -> new IdentityHashMap<>(2));
+        Map<Schema, List<Problem>> ofReader = known.computeIfAbsent(reader, _ -> new IdentityHashMap<>(2));
         List<Problem> found = ofReader.putIfAbsent(writer, List.of());
         if (found != null) {
             return found;

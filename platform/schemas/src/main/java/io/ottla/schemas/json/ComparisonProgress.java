@@ -61,7 +61,7 @@ final class ComparisonProgress {
 
     /** {@link Unevaluated#forWriting}, once for each schema. */
     SchemaView spelledOut(SchemaView writer) {
-        return spelledOut.computeIfAbsent(writer, unused -> Unevaluated.forWriting(writer, this));
+        return spelledOut.computeIfAbsent(writer, _ -> Unevaluated.forWriting(writer, this));
     }
 
     void leave(SchemaView reader, SchemaView writer) {

@@ -158,7 +158,7 @@ final class Documents {
     private Optional<JsonNode> resolve(String reference, Resource from) {
         Optional<JsonNode> root = address(reference).isEmpty()
                 ? Optional.of(from.root)
-                : from.found.computeIfAbsent(reference, unused -> find(reference, from));
+                : from.found.computeIfAbsent(reference, _ -> find(reference, from));
         String fragment = fragment(reference);
         return root.map(node -> fragment.isEmpty() || node.isBoolean()
                         ? node

@@ -88,7 +88,7 @@ final class Unevaluated {
                 Map<String, List<JsonNode>> possible = new LinkedHashMap<>();
                 beside.forEach(part -> part.get(map)
                         .forEachEntry((name, member) -> possible.computeIfAbsent(
-                                        name, unused -> new ArrayList<>(List.of(schema.get(PROPERTIES))))
+                                        name, _ -> new ArrayList<>(List.of(schema.get(PROPERTIES))))
                                 .add(hasPatterns ? BooleanNode.TRUE : member)));
                 ObjectNode members = plain.putObject(map);
                 possible.forEach((name, schemas) ->

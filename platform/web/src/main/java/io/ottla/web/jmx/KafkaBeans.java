@@ -40,11 +40,11 @@ record KafkaBeans(BrokerStats stats, SeriesLimits limits, Sample sample) {
                 .limit(limits.topics())
                 .forEach(share -> traffic(",topic=" + share.topic(), share.traffic()));
         stats.logs().stream()
-                .sorted(Comparator.comparing(ReplicaLog::topic).thenComparing(ReplicaLog::partition))
+                .sorted(Comparator.comparing(ReplicaLog::topic).thenComparingInt(ReplicaLog::partition))
                 .limit(limits.partitions())
                 .forEach(this::log);
         stats.partitions().stream()
-                .sorted(Comparator.comparing(PartitionState::topic).thenComparing(PartitionState::partition))
+                .sorted(Comparator.comparing(PartitionState::topic).thenComparingInt(PartitionState::partition))
                 .limit(limits.partitions())
                 .forEach(this::partition);
         replicas(stats.replicas());
@@ -202,7 +202,7 @@ record KafkaBeans(BrokerStats stats, SeriesLimits limits, Sample sample) {
         Map<String, Map<String, Object>> states = new HashMap<>();
         counts.byState()
                 .forEach((protocol, ofProtocol) ->
-                        ofProtocol.forEach((state, count) -> states.computeIfAbsent(state, unused -> new HashMap<>())
+                        ofProtocol.forEach((state, count) -> states.computeIfAbsent(state, _ -> new HashMap<>())
                                 .put(protocol + "-group-count", (long) count)));
         states.forEach((state, attributes) -> sample.bean(type + "state=" + state, attributes));
         Map<String, Object> rebalances = new HashMap<>();

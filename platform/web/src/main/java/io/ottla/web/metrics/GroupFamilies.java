@@ -20,7 +20,7 @@ record GroupFamilies(Groups groups, SeriesLimits limits, Omissions omissions) {
     private static final String QUEUE = "ottla_queue_jobs_";
     private static final Comparator<GroupOffset> ORDER = Comparator.comparing(GroupOffset::group)
             .thenComparing(GroupOffset::topic)
-            .thenComparing(GroupOffset::partition);
+            .thenComparingInt(GroupOffset::partition);
 
     void gather(Families families) {
         groups.counts().ifPresent(counts -> gatherCounts(families, counts));

@@ -22,14 +22,14 @@ final class PartitionFamilies {
                         "replicas",
                         limits.partitions(),
                         stats.logs(),
-                        Comparator.comparing(ReplicaLog::topic).thenComparing(ReplicaLog::partition))
+                        Comparator.comparing(ReplicaLog::topic).thenComparingInt(ReplicaLog::partition))
                 .forEach(log -> logs.put(labels(log.topic(), log.partition()), log));
         omissions
                 .cut(
                         "partitions",
                         limits.partitions(),
                         stats.partitions(),
-                        Comparator.comparing(PartitionState::topic).thenComparing(PartitionState::partition))
+                        Comparator.comparing(PartitionState::topic).thenComparingInt(PartitionState::partition))
                 .forEach(partition -> states.put(labels(partition.topic(), partition.partition()), partition));
     }
 

@@ -68,6 +68,6 @@ public record ShareStats(
         /** By group, topic and number. */
         public static final Comparator<Partition> ORDER = Comparator.comparing(Partition::group)
                 .thenComparing(Partition::topic)
-                .thenComparing(Partition::partition);
+                .thenComparingInt(Partition::partition);
     }
 }

@@ -41,7 +41,7 @@ final class AlterReplicaLogDirsHandler
             Reply<AlterReplicaLogDirsResponseData> reply) {
         Map<TopicPartition, String> wanted = wanted(request);
         if (!access(broker, context).allows(Operation.ALTER, Resource.CLUSTER)) {
-            reply.complete(response(wanted, unused -> Errors.CLUSTER_AUTHORIZATION_FAILED));
+            reply.complete(response(wanted, _ -> Errors.CLUSTER_AUTHORIZATION_FAILED));
             return;
         }
         LaterReply.send(
@@ -49,7 +49,7 @@ final class AlterReplicaLogDirsHandler
                 broker.logDirs().move(wanted),
                 outcome -> response(
                         wanted, partition -> outcome.getOrDefault(partition, Errors.UNKNOWN_TOPIC_OR_PARTITION)),
-                failure -> response(wanted, unused -> failure),
+                failure -> response(wanted, _ -> failure),
                 reply);
     }
 

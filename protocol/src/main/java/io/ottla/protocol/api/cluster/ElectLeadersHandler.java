@@ -54,7 +54,7 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
                             .electLeaders(
                                     request.electionType() == PREFERRED ? Election.PREFERRED : Election.UNCLEAN,
                                     Optional.ofNullable(request.topicPartitions())
-                                            .map(unused -> named(request)),
+                                            .map(_ -> named(request)),
                                     Deadlines.of(request.timeoutMs())),
                     elected -> response(elected.results()),
                     error -> refused(context, request, error),

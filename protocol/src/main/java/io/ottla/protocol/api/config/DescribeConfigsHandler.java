@@ -68,7 +68,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             }
         }
         DescribeConfigsResponseData response = new DescribeConfigsResponseData().setResults(results);
-        var unused = CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new))
+        var _ = CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new))
                 .thenRun(() -> reply.complete(response));
     }
 

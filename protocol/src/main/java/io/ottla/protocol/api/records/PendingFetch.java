@@ -104,7 +104,7 @@ final class PendingFetch {
             return;
         }
         timeout = context.connection().schedule(this::expire, maxWaitMs);
-        positions.forEach(unused -> waiters.add(new Waiter()));
+        positions.forEach(_ -> waiters.add(new Waiter()));
         await(reads);
         fetch.onSuperseded(() -> context.connection().eventLoop().execute(this::expire));
     }

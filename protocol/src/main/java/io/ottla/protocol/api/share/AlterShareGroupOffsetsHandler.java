@@ -55,7 +55,7 @@ final class AlterShareGroupOffsetsHandler
         for (var asked : request.topics()) {
             boolean allowed = cluster.allows(Operation.READ, Resource.topic(asked.topicName()));
             Optional<TopicImage> topic =
-                    cluster.image().topics().topic(asked.topicName()).filter(unused -> allowed);
+                    cluster.image().topics().topic(asked.topicName()).filter(_ -> allowed);
             var result = new AlterShareGroupOffsetsResponseTopic()
                     .setTopicName(asked.topicName())
                     .setTopicId(topic.map(TopicImage::id).orElse(Uuid.ZERO_UUID));

@@ -123,7 +123,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                 .forEach(topic -> topic.partitions().forEach(partition -> {
                     ShareAcknowledgements verdicts = named.computeIfAbsent(
                             new SharePartitionId(request.groupId(), topic.topicId(), partition.partitionIndex()),
-                            unused -> new ShareAcknowledgements(request.isRenewAck()));
+                            _ -> new ShareAcknowledgements(request.isRenewAck()));
                     partition
                             .acknowledgementBatches()
                             .forEach(batch ->

@@ -107,7 +107,7 @@ final class ShareFetchExchange {
                 .forEach(topic -> topic.partitions().forEach(partition -> {
                     ShareAcknowledgements verdicts = named.computeIfAbsent(
                             id(topic.topicId(), partition.partitionIndex()),
-                            unused -> new ShareAcknowledgements(request.isRenewAck()));
+                            _ -> new ShareAcknowledgements(request.isRenewAck()));
                     partition
                             .acknowledgementBatches()
                             .forEach(batch ->
@@ -170,7 +170,7 @@ final class ShareFetchExchange {
     private Part part(SharePartitionId id) {
         return parts.computeIfAbsent(
                 id,
-                unused -> new Part(
+                _ -> new Part(
                         ShareTarget.find(cluster, session, id),
                         new PartitionData().setPartitionIndex(id.partition()).setRecords(MemoryRecords.EMPTY)));
     }

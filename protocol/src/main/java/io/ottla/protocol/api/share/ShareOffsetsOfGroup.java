@@ -86,7 +86,7 @@ final class ShareOffsetsOfGroup {
 
     void add(String name, List<Integer> partitions) {
         boolean shown = cluster.showsTopic(name);
-        Optional<TopicImage> topic = cluster.image().topics().topic(name).filter(unused -> shown);
+        Optional<TopicImage> topic = cluster.image().topics().topic(name).filter(_ -> shown);
         var result = new DescribeShareGroupOffsetsResponseTopic()
                 .setTopicName(name)
                 .setTopicId(topic.map(TopicImage::id).orElse(Uuid.ZERO_UUID));
@@ -126,7 +126,7 @@ final class ShareOffsetsOfGroup {
                 }))
                 .thenCompose(filled -> CompletableFuture.allOf(
                         wanted.stream().map(this::addFigures).toArray(CompletableFuture<?>[]::new)))
-                .whenComplete((unused, failure) -> {
+                .whenComplete((_, failure) -> {
                     if (failure == null) {
                         done.run();
                     } else {
@@ -176,9 +176,7 @@ final class ShareOffsetsOfGroup {
             if (view != null) {
                 ends.put(one.partition(), view.log().highWatermark());
             } else if (one.leader() != PartitionImage.NO_LEADER && one.leader() != broker.nodeId()) {
-                elsewhere
-                        .computeIfAbsent(one.leader(), unused -> new HashSet<>())
-                        .add(one.partition());
+                elsewhere.computeIfAbsent(one.leader(), _ -> new HashSet<>()).add(one.partition());
             }
         }
         return CompletableFuture.allOf(elsewhere.entrySet().stream()
@@ -189,6 +187,6 @@ final class ShareOffsetsOfGroup {
                                 .toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .orTimeout(LEADER_PATIENCE_MS, TimeUnit.MILLISECONDS)
-                .handle((unused, failure) -> ends);
+                .handle((_, failure) -> ends);
     }
 }

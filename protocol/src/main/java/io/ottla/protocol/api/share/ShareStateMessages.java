@@ -177,7 +177,7 @@ final class ShareStateMessages {
     private static <T, P> List<T> byTopic(
             List<Answered> answers, BiFunction<Uuid, List<P>, T> topic, BiFunction<Integer, StateAnswer, P> partition) {
         Map<Uuid, List<P>> topics = new LinkedHashMap<>();
-        answers.forEach(one -> topics.computeIfAbsent(one.id().topicId(), unused -> new ArrayList<>())
+        answers.forEach(one -> topics.computeIfAbsent(one.id().topicId(), _ -> new ArrayList<>())
                 .add(partition.apply(one.id().partition(), one.answer())));
         return topics.entrySet().stream()
                 .map(entry -> topic.apply(entry.getKey(), entry.getValue()))

@@ -38,7 +38,7 @@ record StateSummaryHandler(
         }
         context.connection().servesCluster();
         var response = new ReadShareGroupStateSummaryResponseData();
-        CompletionStage<?> unused = broker.shares()
+        CompletionStage<?> _ = broker.shares()
                 .states()
                 .startsHere(statePartitions.get())
                 .thenAccept(starts -> {

@@ -79,7 +79,7 @@ final class StreamsTopicCreation {
     }
 
     private void send(RequestContext cause, List<NewTopic> topics) {
-        var unused = broker.controller()
+        var _ = broker.controller()
                 .createAutomatically(cause.author(broker), topics, PATIENCE)
                 .whenComplete((changed, failure) -> {
                     if (failure == null) {

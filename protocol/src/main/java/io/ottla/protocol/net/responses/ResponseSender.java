@@ -170,7 +170,7 @@ public final class ResponseSender {
             }
             metrics.of(exchange.request().api()).failed();
             close();
-            ChannelFuture unused = channel.close();
+            var _ = channel.close();
             return false;
         }
         write(exchange, encoded);
@@ -184,10 +184,10 @@ public final class ResponseSender {
         int last = parts.size() - 1;
         hasUnflushedFiles |= last > 0;
         for (int i = 0; i < last; i++) {
-            ChannelFuture unused = channel.write(parts.get(i), channel.voidPromise());
+            var _ = channel.write(parts.get(i), channel.voidPromise());
         }
         beingWritten++;
-        ChannelFuture unused = channel.write(parts.get(last)).addListener(written -> {
+        ChannelFuture _ = channel.write(parts.get(last)).addListener(written -> {
             memory.release(held);
             beingWritten--;
             finished(exchange, encoded.bytes());

@@ -114,17 +114,20 @@ final class ChannelStage extends GraphStage<FlowShape<ByteString, Delivery>> {
         }
 
         private void onEvent(OutgoingChannel.Event event) {
-            if (event instanceof OutgoingChannel.Read read) {
-                unread.add(read.response());
-                emitUnread();
-            } else if (event instanceof OutgoingChannel.Failed failed) {
-                failStage(failed.cause());
-            } else if (event == OutgoingChannel.Signal.WRITABLE) {
-                cancelTimer(CONNECTING);
-                demand();
-            } else {
-                peerHasClosed = true;
-                emitUnread();
+            switch (event) {
+                case OutgoingChannel.Read read -> {
+                    unread.add(read.response());
+                    emitUnread();
+                }
+                case OutgoingChannel.Failed failed -> failStage(failed.cause());
+                case OutgoingChannel.Signal.WRITABLE -> {
+                    cancelTimer(CONNECTING);
+                    demand();
+                }
+                default -> {
+                    peerHasClosed = true;
+                    emitUnread();
+                }
             }
         }
 

@@ -13,7 +13,6 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
-import io.netty.util.concurrent.ScheduledFuture;
 import io.ottla.protocol.outbound.connection.Delivery;
 import io.ottla.protocol.outbound.connection.ResponseReader;
 import io.ottla.protocol.outbound.connection.Sockets;
@@ -97,8 +96,7 @@ final class OutgoingChannel {
         SocketChannel open = channel;
         if (open != null && input != null) {
             input.reader().sent(bytes);
-            ChannelFuture unused =
-                    open.writeAndFlush(Unpooled.wrappedBuffer(bytes.toArrayUnsafe()), open.voidPromise());
+            var _ = open.writeAndFlush(Unpooled.wrappedBuffer(bytes.toArrayUnsafe()), open.voidPromise());
         }
     }
 
@@ -116,11 +114,11 @@ final class OutgoingChannel {
             open.config().setAutoRead(true);
             open.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> open.shutdownOutput());
             Runnable close = open::close;
-            ScheduledFuture<?> unused = open.eventLoop().schedule(close, LINGER_SECONDS, TimeUnit.SECONDS);
+            var _ = open.eventLoop().schedule(close, LINGER_SECONDS, TimeUnit.SECONDS);
         } else {
             // Otherwise the kernel goes on sending requests that have been given up.
             open.config().setSoLinger(0);
-            ChannelFuture unused = open.close();
+            var _ = open.close();
         }
     }
 
@@ -135,7 +133,7 @@ final class OutgoingChannel {
         public void channelActive(ChannelHandlerContext context) {
             channel = (SocketChannel) context.channel();
             if (closed) {
-                ChannelFuture unused = context.close();
+                var _ = context.close();
                 return;
             }
             input = new ResponseInput(
@@ -180,7 +178,7 @@ final class OutgoingChannel {
         public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
             reportFailure(
                     failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure);
-            ChannelFuture unused = context.close();
+            var _ = context.close();
         }
 
         @Override

@@ -13,6 +13,6 @@ public final class ClusterEngines extends ReloadingEngines {
     @Override
     protected void checkChangedFiles(Map<String, ?> clientSettings) {
         Path nodeFile = Path.of(String.valueOf(clientSettings.get(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG)));
-        var unused = NodeCertificates.readAgain(nodeFile.resolveSibling(""));
+        var _ = NodeCertificates.readAgain(nodeFile.resolveSibling(""));
     }
 }

@@ -64,6 +64,7 @@ public final class FrameBuffers {
      *
      * @throws OutOfMemoryError when the process may not have so much
      */
+    @SuppressWarnings("ReferenceEquality") // a waiter is known by its identity
     public synchronized @Nullable Frame take(int bytes, Object who) {
         if (bytes > largestBytes) {
             throw new IllegalStateException(bytes + " bytes exceed the limit of " + largestBytes
@@ -97,7 +98,7 @@ public final class FrameBuffers {
         dropFreeFor(capacity);
         CompletableFuture<ByteBuffer> fresh =
                 CompletableFuture.supplyAsync(() -> ByteBuffer.allocateDirect(capacity), allocator);
-        CompletableFuture<?> unused = fresh.whenComplete((buffer, failure) -> wakeIfAllocated());
+        CompletableFuture<?> _ = fresh.whenComplete((buffer, failure) -> wakeIfAllocated());
         return fresh;
     }
 
@@ -130,6 +131,7 @@ public final class FrameBuffers {
     }
 
     /** Waits no longer. */
+    @SuppressWarnings("ReferenceEquality") // a waiter is known by its identity
     synchronized void leave(Object who) {
         wakeUps.remove(who);
         if (!waiting.isEmpty() && waiting.iterator().next() == who) {

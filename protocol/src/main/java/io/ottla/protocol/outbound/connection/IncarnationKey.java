@@ -67,7 +67,7 @@ public final class IncarnationKey extends Setup {
     /** The public key and the signature of a text, in base64url and joined by a dot. */
     synchronized String prove(String text) {
         String proof = proofs.computeIfAbsent(
-                text, unused -> BASE64.encodeToString(pair.getPublic().getEncoded()) + "." + sign(text));
+                text, _ -> BASE64.encodeToString(pair.getPublic().getEncoded()) + "." + sign(text));
         if (proofs.size() > REMEMBERED_PROOFS) {
             proofs.remove(proofs.keySet().iterator().next());
         }

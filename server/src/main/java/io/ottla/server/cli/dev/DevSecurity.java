@@ -60,7 +60,7 @@ final class DevSecurity {
             throw new CommandFailure(
                     data + " holds a cluster that was created without --secure: choose a new folder with --data");
         }
-        var unused = NodeSettings.of(base.withSettings(settings(base.settings())));
+        var _ = NodeSettings.of(base.withSettings(settings(base.settings())));
         users.create(key());
     }
 

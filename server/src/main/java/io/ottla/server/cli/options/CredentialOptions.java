@@ -100,7 +100,7 @@ public final class CredentialOptions {
 
     /** False if these brokers replace those of the profile. They may be another cluster's. */
     boolean fitsProfile(String brokers) {
-        var unused = settings();
+        var _ = settings();
         return profile().isEmpty() || !Collections.disjoint(brokersOfProfile, hosts(brokers));
     }
 

@@ -43,7 +43,7 @@ public final class Passwords {
         return lines.get(0);
     }
 
-    @SuppressWarnings("SystemConsoleNull") // Java 17 returns null without a terminal.
+    @SuppressWarnings("SystemConsoleNull") // It is null without a terminal.
     private static String prompt(String question, String option) {
         var terminal = System.console();
         char[] typed = terminal == null ? null : terminal.readPassword("%s: ", question);

@@ -81,7 +81,7 @@ public record Profiles(Path folder) {
 
     /** Makes a usable profile the default. */
     public void choose(String name) throws IOException {
-        var unused = read(name);
+        var _ = read(name);
         replace(choice(), name + "\n");
     }
 

@@ -69,7 +69,7 @@ public final class ProfileCommand extends CommandGroup {
             settings.put(Profiles.REGISTRY, url("--registry", registry));
         }
         port.config().ifPresent(file -> {
-            var unused = RegistryAccess.of(file);
+            var _ = RegistryAccess.of(file);
             settings.put(Profiles.HTTP_CONFIG, file.toAbsolutePath().toString());
         });
         profiles.write(name, settings);

@@ -67,7 +67,7 @@ final class BatchGuard {
                 return; // The caller reports the failure of the earlier record.
             }
         }
-        var unused = producer.send(message, (metadata, failure) -> progress.answered(line, bytes, failure));
+        var _ = producer.send(message, (metadata, failure) -> progress.answered(line, bytes, failure));
         unflushedBytes += estimate;
         if (alone) {
             flush();

@@ -49,7 +49,7 @@ final class SubjectEncoder implements EncodingOptions.Encoder {
             return first.rewrite(data, name, own.orElse(first));
         } catch (UnfitData unfit) {
             try {
-                return own.filter(unused -> !chosen).orElseThrow(() -> unfit).write(data, name);
+                return own.filter(_ -> !chosen).orElseThrow(() -> unfit).write(data, name);
             } catch (UnfitData neither) {
                 throw unfit;
             }
@@ -63,7 +63,7 @@ final class SubjectEncoder implements EncodingOptions.Encoder {
         if (versions.size() >= MAX_VERSIONS) {
             versions.clear();
         }
-        return versions.computeIfAbsent(number, unused -> {
+        return versions.computeIfAbsent(number, _ -> {
             try {
                 return Optional.of(fetch(() -> catalog.version(subject, number)));
             } catch (SchemaCatalog.Missing missing) {

@@ -71,7 +71,7 @@ final class TopicAlterCommand implements Callable<Integer> {
         if (partitions == null && changes.isEmpty()) {
             throw new UsageError("nothing to change: give --partitions, --config or --delete-config");
         }
-        TopicPurpose.of(name).filter(unused -> partitions != null).ifPresent(purpose -> {
+        TopicPurpose.of(name).filter(_ -> partitions != null).ifPresent(purpose -> {
             throw new CommandFailure("Ottla needs " + name + " with the partitions that it has. " + purpose);
         });
         try (Admin admin = cluster.admin()) {

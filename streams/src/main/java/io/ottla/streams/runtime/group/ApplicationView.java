@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What an application's own assignor sees of a rebalance. Lags and racks are looked up only when it asks. */
 final class ApplicationView implements ApplicationState {
-    private record Info(
+    private record Reported(
             TaskId id, boolean isStateful, Set<String> stateStoreNames, Set<TaskTopicPartition> topicPartitions)
             implements TaskInfo {}
 
@@ -74,7 +74,7 @@ final class ApplicationView implements ApplicationState {
         List<TopicPartition> changelogs = part.changelogs().values().stream()
                 .map(topic -> new TopicPartition(topic, id.partition()))
                 .toList();
-        return new Info(
+        return new Reported(
                 id,
                 !part.stores().isEmpty(),
                 Set.copyOf(part.stores().keySet()),

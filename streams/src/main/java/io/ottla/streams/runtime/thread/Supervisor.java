@@ -116,7 +116,7 @@ public final class Supervisor {
         for (Subtopology part : plan.subtopologies()) {
             for (NodeSpec node : part.nodes()) {
                 if (node instanceof ProcessorSpec processor) {
-                    var unused = processor.supplier().get();
+                    var _ = processor.supplier().get();
                 }
             }
         }

@@ -4,7 +4,6 @@ import io.ottla.streams.topology.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.streams.kstream.internals.UnlimitedWindow;
 
 /** One window without an end. */
@@ -45,6 +44,6 @@ public final class UnlimitedWindows extends Windows<UnlimitedWindow> {
 
     @Override
     public int hashCode() {
-        return Objects.hash(startMs);
+        return Long.hashCode(startMs);
     }
 }

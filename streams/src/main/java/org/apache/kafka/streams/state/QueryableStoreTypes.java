@@ -148,7 +148,7 @@ public final class QueryableStoreTypes {
         }
     }
 
-    private abstract static class QueryableStoreTypeMatcher<T> implements QueryableStoreType<T> {
+    abstract static class QueryableStoreTypeMatcher<T> implements QueryableStoreType<T> {
         final ValueFormat shown;
         private final Class<?> kind;
 

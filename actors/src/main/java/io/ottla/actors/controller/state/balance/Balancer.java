@@ -89,7 +89,7 @@ public final class Balancer {
                 .filter(id -> image.liveBroker(id).isPresent() && !reported.contains(id))
                 .collect(Collectors.toCollection(HashSet::new));
         memory.silentSinceMs.keySet().retainAll(silent);
-        silent.removeIf(id -> nowMs - memory.silentSinceMs.computeIfAbsent(id, unused -> nowMs) < REPORT_OVERDUE_MS);
+        silent.removeIf(id -> nowMs - memory.silentSinceMs.computeIfAbsent(id, _ -> nowMs) < REPORT_OVERDUE_MS);
         return silent;
     }
 }

@@ -81,7 +81,7 @@ final class ClusterModel {
             boolean usable = !one.fenced() && !one.inControlledShutdown() && !drained.contains(one.id());
             int rack = one.rack()
                     .or(() -> assumed)
-                    .map(name -> racks.computeIfAbsent(name, unused -> index))
+                    .map(name -> racks.computeIfAbsent(name, _ -> index))
                     .orElse(index);
             BrokerModel broker = new BrokerModel(one.id(), index, rack, usable && report != null);
             broker.lacksRack = one.rack().isEmpty() && assumed.isPresent();

@@ -76,7 +76,7 @@ final class DiskGoal {
         held.stream()
                 .filter(replica -> !replica.moved)
                 .forEach(replica -> candidates
-                        .computeIfAbsent(replica.localBytes, unused -> new ArrayDeque<>())
+                        .computeIfAbsent(replica.localBytes, _ -> new ArrayDeque<>())
                         .add(replica));
         while (directory.excess() > 0 && !candidates.isEmpty()) {
             Map.Entry<Long, Deque<ReplicaModel>> size =

@@ -92,7 +92,7 @@ public final class HealingGoal {
                     && replica.broker.directories.size() > 1
                     && !image.replicas().contains(replica.broker.id)) {
                 directories
-                        .computeIfAbsent(replica.broker.id, unused -> new ArrayList<>())
+                        .computeIfAbsent(replica.broker.id, _ -> new ArrayList<>())
                         .add(new ReplicaDirectory(partition.topic.name(), image.partition(), directory.load.path()));
             }
         }

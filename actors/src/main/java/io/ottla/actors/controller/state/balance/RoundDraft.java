@@ -198,7 +198,7 @@ final class RoundDraft {
 
     private void direct(Move move, String path) {
         directories
-                .computeIfAbsent(move.to(), unused -> new ArrayList<>())
+                .computeIfAbsent(move.to(), _ -> new ArrayList<>())
                 .add(new ReplicaDirectory(move.topic(), move.partition(), path));
     }
 

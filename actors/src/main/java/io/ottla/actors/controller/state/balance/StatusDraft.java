@@ -68,7 +68,7 @@ final class StatusDraft {
             boolean first = true;
             for (Integer id : partition.image.replicas()) {
                 if (!partition.image.addingReplicas().contains(id)) {
-                    int[] replicasAndLeaders = counts.computeIfAbsent(id, unused -> new int[2]);
+                    int[] replicasAndLeaders = counts.computeIfAbsent(id, _ -> new int[2]);
                     replicasAndLeaders[0]++;
                     replicasAndLeaders[1] += first ? 1 : 0;
                     first = false;

@@ -27,7 +27,7 @@ final class TopicShares {
         }
         int[] counts = topic.partitions().size() < FEWEST_PARTITIONS_KEPT
                 ? count(topic)
-                : kept.computeIfAbsent(topic.id(), unused -> count(topic));
+                : kept.computeIfAbsent(topic.id(), _ -> count(topic));
         return counts[one.index] - counts[other.index];
     }
 

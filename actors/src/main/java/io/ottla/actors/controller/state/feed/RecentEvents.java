@@ -47,13 +47,13 @@ public final class RecentEvents {
     }
 
     private static long weight(MetadataEvent event) {
-        if (event instanceof MetadataEvent.TopicCreated created) {
-            return 1L + created.assignments().size();
-        } else if (event instanceof MetadataEvent.PartitionsAdded added) {
-            return 1L + added.assignments().size();
-        } else if (event instanceof MetadataEvent.PartitionsChanged changed) {
-            return 1L + changed.changes().size();
-        }
-        return 1;
+        return switch (event) {
+            case MetadataEvent.TopicCreated created ->
+                1L + created.assignments().size();
+            case MetadataEvent.PartitionsAdded added -> 1L + added.assignments().size();
+            case MetadataEvent.PartitionsChanged changed ->
+                1L + changed.changes().size();
+            default -> 1;
+        };
     }
 }

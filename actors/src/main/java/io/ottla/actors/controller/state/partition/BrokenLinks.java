@@ -32,8 +32,8 @@ final class BrokenLinks {
         broken.clear();
         for (Link link : named) {
             sinceMs.putIfAbsent(link, nowMs);
-            broken.computeIfAbsent(link.low(), unused -> new HashSet<>()).add(link.high());
-            broken.computeIfAbsent(link.high(), unused -> new HashSet<>()).add(link.low());
+            broken.computeIfAbsent(link.low(), _ -> new HashSet<>()).add(link.high());
+            broken.computeIfAbsent(link.high(), _ -> new HashSet<>()).add(link.low());
         }
     }
 

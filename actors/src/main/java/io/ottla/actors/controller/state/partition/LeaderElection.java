@@ -77,7 +77,7 @@ record LeaderElection(
                 : known.likeliest(
                         known.complete().stream().filter(candidates::contains).toList());
         return firstChoice
-                .filter(unused -> known.awaited().isEmpty())
+                .filter(_ -> known.awaited().isEmpty())
                 .map(choice ->
                         new Elected(settle(choice, withAllKeys(candidates, choice, known), known), Ground.COMPARED));
     }

@@ -126,7 +126,7 @@ public final class PartitionDraft {
 
     /** Records the mover of the reassignment, if the cluster's level can store it. */
     public PartitionDraft movedBy(Mover who) {
-        mover = Optional.of(who).filter(unused -> brokers.read(Capability.BALANCER));
+        mover = Optional.of(who).filter(_ -> brokers.read(Capability.BALANCER));
         return this;
     }
 

@@ -87,7 +87,7 @@ public final class ReportedLogs {
                 return false;
             }
             // A node that keeps failing counts as absent.
-            Set<UUID> processes = attempts.computeIfAbsent(broker.id(), unused -> new HashSet<>());
+            Set<UUID> processes = attempts.computeIfAbsent(broker.id(), _ -> new HashSet<>());
             if (processes.size() < MAX_ATTEMPTS) {
                 processes.add(broker.incarnation());
             }
@@ -148,7 +148,7 @@ public final class ReportedLogs {
     private void add(TopicPlace place, PartitionImage partition, int broker, Report report) {
         int epoch = partition.leaderEpoch();
         Reports reports = partitions.compute(
-                place, (unused, known) -> known != null && known.leaderEpoch == epoch ? known : new Reports(epoch));
+                place, (_, known) -> known != null && known.leaderEpoch == epoch ? known : new Reports(epoch));
         Report before = reports.byBroker.put(broker, report);
         if (report.history().isPresent()) {
             reports.attempts.remove(broker);

@@ -123,7 +123,7 @@ public final class Placement {
             for (int id : List.copyOf(left)) {
                 if (chosen.size() < replicationFactor && taken.add(rack(id))) {
                     chosen.add(id);
-                    left.remove((Integer) id);
+                    left.remove(/* element */ (Integer) id);
                 }
             }
         }
@@ -139,7 +139,7 @@ public final class Placement {
         Map<String, List<Integer>> byRack = new LinkedHashMap<>();
         sites.stream()
                 .sorted(Comparator.comparingInt(Site::brokerId))
-                .forEach(site -> byRack.computeIfAbsent(site.rack().orElse(""), unused -> new ArrayList<>())
+                .forEach(site -> byRack.computeIfAbsent(site.rack().orElse(""), _ -> new ArrayList<>())
                         .add(site.brokerId()));
         List<Integer> result = new ArrayList<>(sites.size());
         for (int depth = 0; result.size() < sites.size(); depth++) {

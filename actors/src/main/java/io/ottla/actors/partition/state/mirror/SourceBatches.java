@@ -72,7 +72,7 @@ record SourceBatches(MemoryRecords usable, int lastEpoch, boolean hasGaps, Optio
             return Optional.of("it is a compressed control batch");
         }
         try {
-            Optional<TransactionMarker> unused = TransactionMarker.read(bytes, at);
+            var _ = TransactionMarker.read(bytes, at);
             return Optional.empty();
         } catch (RuntimeException malformed) {
             return Optional.of("its transaction marker is malformed");

@@ -3,7 +3,6 @@ package io.ottla.coordinators.group.state.assignor;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -95,7 +94,7 @@ public final class PartitionSet {
 
     @Override
     public int hashCode() {
-        return Objects.hash(byTopic);
+        return byTopic.hashCode();
     }
 
     @Override
@@ -110,7 +109,7 @@ public final class PartitionSet {
         /** Adds a partition. */
         public Builder add(Uuid topic, int partition) {
             if (partition >= 0) {
-                byTopic.computeIfAbsent(topic, unused -> new BitSet()).set(partition);
+                byTopic.computeIfAbsent(topic, _ -> new BitSet()).set(partition);
             }
             return this;
         }

@@ -41,7 +41,7 @@ final class RangeAssignor implements Assignor {
                 Cut cut = new Cut(
                         found.partitions(),
                         interested.stream().map(Subscriber::memberId).toList());
-                List<Subscriber> order = orders.computeIfAbsent(cut, unused -> inOrder(interested, topic));
+                List<Subscriber> order = orders.computeIfAbsent(cut, _ -> inOrder(interested, topic));
                 share(found, order, shares);
             });
         });
@@ -56,7 +56,7 @@ final class RangeAssignor implements Assignor {
         sorted.sort(Comparator.comparing(Subscriber::place));
         for (Subscriber subscriber : sorted) {
             for (Uuid topic : subscriber.topics()) {
-                byTopic.computeIfAbsent(topic, unused -> new ArrayList<>()).add(subscriber);
+                byTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).add(subscriber);
             }
         }
         return byTopic;

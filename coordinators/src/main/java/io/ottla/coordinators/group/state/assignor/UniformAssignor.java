@@ -50,9 +50,7 @@ final class UniformAssignor implements Assignor {
                 for (Uuid id : subscriber.topics()) {
                     view.topic(id).ifPresent(topic -> {
                         topics.put(id, topic);
-                        interested
-                                .computeIfAbsent(id, unused -> new ArrayList<>())
-                                .add(share);
+                        interested.computeIfAbsent(id, _ -> new ArrayList<>()).add(share);
                     });
                 }
             }
@@ -191,7 +189,7 @@ final class UniformAssignor implements Assignor {
         }
 
         void add(Uuid topic, int partition) {
-            partitions.computeIfAbsent(topic, unused -> new TreeSet<>()).add(partition);
+            partitions.computeIfAbsent(topic, _ -> new TreeSet<>()).add(partition);
             load++;
         }
 

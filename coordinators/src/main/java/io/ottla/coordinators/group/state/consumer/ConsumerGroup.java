@@ -229,24 +229,24 @@ public final class ConsumerGroup {
         phase = null;
         subscribedTopics = null;
         int before = size();
-        if (record instanceof ConsumerRecord.EpochBumped bumped) {
-            stored = true;
-            epoch = bumped.epoch();
-            metadataHash = bumped.metadataHash();
-        } else if (record instanceof ConsumerRecord.GroupRemoved) {
-            forget();
-        } else if (record instanceof ConsumerRecord.TargetComputed computed) {
-            targetEpoch = computed.epoch();
-            targetTimestampMs = computed.timestampMs();
-        } else if (record instanceof ConsumerRecord.TargetRemoved) {
-            targetEpoch = 0;
-            targetTimestampMs = 0;
-        } else if (record instanceof ConsumerRecord.PatternResolved resolved) {
-            patterns.put(resolved.pattern(), resolved.resolved());
-        } else if (record instanceof ConsumerRecord.PatternRemoved removed) {
-            patterns.remove(removed.pattern());
-        } else {
-            replayMember(record);
+        switch (record) {
+            case ConsumerRecord.EpochBumped bumped -> {
+                stored = true;
+                epoch = bumped.epoch();
+                metadataHash = bumped.metadataHash();
+            }
+            case ConsumerRecord.GroupRemoved _ -> forget();
+            case ConsumerRecord.TargetComputed computed -> {
+                targetEpoch = computed.epoch();
+                targetTimestampMs = computed.timestampMs();
+            }
+            case ConsumerRecord.TargetRemoved _ -> {
+                targetEpoch = 0;
+                targetTimestampMs = 0;
+            }
+            case ConsumerRecord.PatternResolved resolved -> patterns.put(resolved.pattern(), resolved.resolved());
+            case ConsumerRecord.PatternRemoved removed -> patterns.remove(removed.pattern());
+            default -> replayMember(record);
         }
         if (live && size() != before) {
             load.changed(size() - before);
@@ -293,7 +293,7 @@ public final class ConsumerGroup {
 
     private void own(String memberId, OwnedPartitions partitions) {
         partitions.forEach((topic, partition, since) ->
-                owners.computeIfAbsent(topic, unused -> new HashMap<>()).put(partition, memberId));
+                owners.computeIfAbsent(topic, _ -> new HashMap<>()).put(partition, memberId));
     }
 
     private void release(String memberId) {

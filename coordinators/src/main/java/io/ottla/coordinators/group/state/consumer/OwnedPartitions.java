@@ -1,7 +1,6 @@
 package io.ottla.coordinators.group.state.consumer;
 
 import io.ottla.coordinators.group.state.assignor.PartitionSet;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -87,7 +86,7 @@ public final class OwnedPartitions {
 
     @Override
     public int hashCode() {
-        return Objects.hash(epochs);
+        return epochs.hashCode();
     }
 
     @Override
@@ -108,7 +107,7 @@ public final class OwnedPartitions {
 
         /** Adds a partition. */
         public Builder add(Uuid topic, int partition, int epoch) {
-            epochs.computeIfAbsent(topic, unused -> new TreeMap<>()).put(partition, epoch);
+            epochs.computeIfAbsent(topic, _ -> new TreeMap<>()).put(partition, epoch);
             return this;
         }
 

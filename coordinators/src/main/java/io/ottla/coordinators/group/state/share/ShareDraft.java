@@ -83,7 +83,7 @@ final class ShareDraft {
         sharing.keySet().removeIf(readsAll);
         Map<String, PartitionSet> next = new TreeMap<>(SimpleAssignor.assign(sharing, assignable, targets));
         wishes.forEach((member, wanted) ->
-                next.computeIfAbsent(member, unused -> assignable.filter((topic, number) -> wanted.contains(topic))));
+                next.computeIfAbsent(member, _ -> assignable.filter((topic, number) -> wanted.contains(topic))));
         return next;
     }
 

@@ -60,24 +60,28 @@ public final class ShareGroup {
     /** Changes the group as a committed record says. */
     public void replay(ShareRecord record) {
         int before = size();
-        if (record instanceof ShareRecord.GroupEpoch group) {
-            exists = group.value().isPresent();
-            epoch = group.value().orElse(FIRST);
-        } else if (record instanceof ShareRecord.TargetEpoch target) {
-            targetEpoch = target.value().orElse(FIRST);
-        } else if (record instanceof ShareRecord.Subscribed member) {
-            subscriptions.compute(
-                    member.memberId(), (key, old) -> member.value().orElse(null));
-            if (member.value().isEmpty()) {
-                deadlines.forget(member.memberId());
+        switch (record) {
+            case ShareRecord.GroupEpoch group -> {
+                exists = group.value().isPresent();
+                epoch = group.value().orElse(FIRST);
             }
-        } else if (record instanceof ShareRecord.Targeted member) {
-            targets.compute(member.memberId(), (key, old) -> member.value().orElse(null));
-        } else if (record instanceof ShareRecord.Assigned member) {
-            assignments.compute(member.memberId(), (key, old) -> member.value().orElse(null));
-        } else {
-            states = ((ShareRecord.States) record).value().orElse(StatePartitions.NONE);
-            metadata.forget();
+            case ShareRecord.TargetEpoch target -> targetEpoch = target.value().orElse(FIRST);
+            case ShareRecord.Subscribed member -> {
+                subscriptions.compute(
+                        member.memberId(), (key, old) -> member.value().orElse(null));
+                if (member.value().isEmpty()) {
+                    deadlines.forget(member.memberId());
+                }
+            }
+            case ShareRecord.Targeted member ->
+                targets.compute(member.memberId(), (key, old) -> member.value().orElse(null));
+            case ShareRecord.Assigned member ->
+                assignments.compute(
+                        member.memberId(), (key, old) -> member.value().orElse(null));
+            default -> {
+                states = ((ShareRecord.States) record).value().orElse(StatePartitions.NONE);
+                metadata.forget();
+            }
         }
         if (live) {
             context.load().changed(size() - before);

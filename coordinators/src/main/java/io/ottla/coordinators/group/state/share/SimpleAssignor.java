@@ -34,7 +34,7 @@ final class SimpleAssignor {
                     .filter(wish -> wish.getValue().contains(topic))
                     .map(Map.Entry::getKey)
                     .toList();
-            List<Partition> pool = pools.computeIfAbsent(subscribers, unused -> new ArrayList<>());
+            List<Partition> pool = pools.computeIfAbsent(subscribers, _ -> new ArrayList<>());
             Arrays.stream(assignable.partitions(topic)).forEach(number -> pool.add(new Partition(topic, number)));
         }
         pools.remove(List.<String>of());

@@ -104,28 +104,27 @@ public final class StreamsGroup {
 
     /** Whether a member in this epoch may still have offsets of an earlier topic of this name. */
     public boolean wasReplacedSince(String topic, int memberEpoch) {
-        Layout unused = layout();
+        var _ = layout();
         return replaced.wasDeletedSince(topic, memberEpoch);
     }
 
     /** Changes the group as a committed record says. */
     public void replay(StreamsRecord record) {
         state = null;
-        if (record instanceof StreamsRecord.GroupEpoch group) {
-            exists = group.value().isPresent();
-            epoch = group.value().orElse(FIRST);
-        } else if (record instanceof StreamsRecord.TargetEpoch target) {
-            computed = target.value().orElse(NEVER);
-        } else if (record instanceof StreamsRecord.TopologySet set) {
-            topology = set.value().orElse(Topology.NONE);
-            layout = null;
-            replaced.look(topology.topics(), context.topics().get(), epoch());
-        } else if (record instanceof StreamsRecord.Joined member) {
-            replayMember(member);
-        } else if (record instanceof StreamsRecord.Targeted target) {
-            roster.replay(target);
-        } else {
-            roster.replay((StreamsRecord.Assigned) record);
+        switch (record) {
+            case StreamsRecord.GroupEpoch group -> {
+                exists = group.value().isPresent();
+                epoch = group.value().orElse(FIRST);
+            }
+            case StreamsRecord.TargetEpoch target -> computed = target.value().orElse(NEVER);
+            case StreamsRecord.TopologySet set -> {
+                topology = set.value().orElse(Topology.NONE);
+                layout = null;
+                replaced.look(topology.topics(), context.topics().get(), epoch());
+            }
+            case StreamsRecord.Joined member -> replayMember(member);
+            case StreamsRecord.Targeted target -> roster.replay(target);
+            default -> roster.replay((StreamsRecord.Assigned) record);
         }
     }
 

@@ -50,7 +50,7 @@ final class FeedSource extends GraphStage<SourceShape<Batch>> {
     @Override
     public GraphStageLogic createLogic(Attributes attributes) {
         return new TimerGraphStageLogic(shape()) {
-            /** What waits for the caller's quota. */
+            // What waits for the caller's quota.
             private @Nullable Batch delayed;
 
             private int quietIntervals;

@@ -11,7 +11,7 @@ public final class StreamTask {
 
     /** Runs the work for this record. */
     public static void process(ConsumerRecord<?, ?> record, Runnable work) {
-        var unused = PartitionGroup.nextRecord(record);
+        var _ = PartitionGroup.nextRecord(record);
         work.run();
     }
 }
