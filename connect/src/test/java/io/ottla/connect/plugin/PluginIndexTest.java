@@ -13,7 +13,7 @@ import java.util.ServiceLoader;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import java.util.random.RandomGenerator;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.ClassWriter;
@@ -139,9 +139,9 @@ class PluginIndexTest {
         try (SharedJars shared = new SharedJars(List.of())) {
             ClassLoader plugins = shared.forPlugins();
 
-            assertThat(ServiceLoader.load(RandomGenerator.class, plugins).stream()
-                            .map(found -> found.type().getSimpleName()))
-                    .contains("L32X64MixRandom");
+            assertThat(ServiceLoader.load(ToolProvider.class, plugins))
+                    .extracting(ToolProvider::name)
+                    .contains("jar");
             for (String api : List.of(
                     "javax.xml.bind.DatatypeConverter",
                     "jakarta.xml.bind.DatatypeConverter",
