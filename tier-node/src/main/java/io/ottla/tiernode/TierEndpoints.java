@@ -65,6 +65,10 @@ final class TierEndpoints {
         statuses = new StatusCollector(context, peers.retrying(), () -> saver.trouble(Uptime.ms()));
     }
 
+    StatusCollector statuses() {
+        return statuses;
+    }
+
     List<Endpoint> all() {
         return List.of(
                 Endpoint.get("/tier/status", "Show what is in the store", this::status)

@@ -9,6 +9,7 @@ import io.ottla.parts.SettingGroup;
 import io.ottla.protocol.Broker;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tiernode.job.TierContext;
+import io.ottla.tiernode.save.LastRound;
 import io.ottla.tiernode.save.StateSaver;
 import io.ottla.web.LazyRoutes;
 import io.ottla.web.endpoint.Endpoints;
@@ -60,6 +61,10 @@ public final class TierPart implements Part {
                             .scheduleWithFixedDelay(
                                     TICK, TICK, saver::tick, node.system().executionContext());
                 });
+        if (context.backup().enabled()) {
+            broker.controller()
+                    .beforeDeletion(new LastRound(context, new TierEndpoints(context, saver).statuses())::of);
+        }
         LazyRoutes routes = new LazyRoutes(
                 "/tier/",
                 () -> new Endpoints(node.system(), node.observer(), new TierEndpoints(context, saver).all()).route());

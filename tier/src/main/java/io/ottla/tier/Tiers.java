@@ -48,7 +48,7 @@ public final class Tiers implements Tiering, AutoCloseable {
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** Why this broker must not serve: records that only the store has need a key that it lacks. */
+    /** Why this broker must not serve: records in the store need a key that it lacks. */
     public Optional<String> missingKey() {
         return BackupSettings.of(settings()).missingKey(node.node().metadata().image());
     }

@@ -127,9 +127,15 @@ public sealed interface TierChange {
      * Gives a topic another copy or none, if it still has the copy {@code from}. That one is kept. From level 5.
      *
      * @param leaderEpoch in which the asking broker leads the partition; empty for an operator's command
+     * @param forgotten whether that copy has records which the log and the metadata have forgotten. From level 6
      */
     record SwitchCopy(
-            Uuid topicId, int partition, Optional<Integer> leaderEpoch, Optional<Copy> from, Optional<Copy> to)
+            Uuid topicId,
+            int partition,
+            Optional<Integer> leaderEpoch,
+            Optional<Copy> from,
+            Optional<Copy> to,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forgotten)
             implements TierChange {}
 
     /** Says that the replicas in sync have what a partition was to load. From level 5. */

@@ -101,7 +101,10 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
 
     private Standby standby(List<String> topics) {
         NodeMirrors mirrors = node.mirrors();
-        return Standby.of(topics.stream().map(mirrors::generation).toList(), mirrors.mirroredTo(topics.get(0)));
+        return Standby.of(
+                topics.stream().map(mirrors::generation).toList(),
+                mirrors.mirroredTo(topics.get(0)),
+                node.awaitedRestore());
     }
 
     /** Follows a replacement of the cluster's secret. Blocks. */

@@ -136,8 +136,8 @@ public final class WarningProblems {
             case "tiered_storage" ->
                 new Wording(
                         Diagnosis.WARNING,
-                        "Tiered storage fails",
-                        "Disks grow while nothing is copied. 'ottla tier status' shows each partition.");
+                        "The store needs attention",
+                        "'ottla tier status' shows each tiered partition, and the backup.");
             case "flush" -> new Wording(Diagnosis.CRITICAL, "Flushing fails", "Check the disk and its free space.");
             case "retention" ->
                 new Wording(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.integration.metrics.ShownWarnings;
+import io.ottla.integration.tier.TieredTopic;
 import io.ottla.testkit.OttlaCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -168,6 +170,64 @@ class OlderFoldersTest {
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(site.tier(0, "undelete")).doesNotContain("copy"));
             assertThat(site.tier(0, "status")).doesNotContain("former copy");
+        }
+    }
+
+    @Test
+    void sourcesSkipNothingAndAShorterRetentionDeletesNothing() throws Throwable {
+        try (BackupSite site = BackupSite.of(BackupSite.nodes(store()))) {
+            site.create("rows", 1, Map.of("retention.ms", "86400000"));
+            site.create("my-offsets", 1, Map.of("cleanup.policy", "compact"));
+            site.tier(0, "flush");
+            Executable putBack = snapshot(site);
+            TieredTopic rows = new TieredTopic(site.cluster(), site.admin(), "rows");
+            rows.set("retention.ms=-1");
+            for (int end : List.of(100, 200)) {
+                site.send("rows", 100);
+                site.cluster().send("my-offsets", "[\"db\",{}]", "row " + end);
+                site.tier(0, end == 100 ? "flush" : "flush --topic my-offsets");
+            }
+            putBack.execute();
+            new ShownWarnings(site.cluster(), 1)
+                    .awaitRaised("tiered_storage", "topic my-offsets", "has records that the topic lacks");
+
+            assertThat(site.tier(1, "restore --in-place --execute"))
+                    .contains("ottla topic alter rows --config retention.ms=-1");
+            assertThat(site.read("my-offsets")).hasSize(1);
+            rows.set("retention.ms=-1");
+            site.tier(0, "restore --in-place --execute");
+
+            assertThat(site.read("rows")).hasSize(101);
+            assertThat(site.read("my-offsets")).hasSize(2).anyMatch(one -> one.endsWith("row 100"));
+            site.tier(0, "flush");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(site.tier(0, "status")).doesNotContain("former copy"));
+        }
+    }
+
+    @Test
+    void aLostLogIsFilledAlthoughItsTopicHasGotANewCopy() throws Exception {
+        try (BackupSite site = BackupSite.of(nodes())) {
+            site.create("orders", 2, Map.of());
+            try (Producer<String, String> producer = site.producer(Map.of())) {
+                producer.send(new ProducerRecord<>("orders", 1, "key", "only here"))
+                        .get();
+            }
+            site.tier(0, "flush");
+            Path log = logs(site).resolve("orders-1");
+            site.cluster().stopBroker(1);
+            Utils.delete(log.toFile());
+            site.cluster().reconfigure(1, Map.of("ottla.backup.key", "a-key-of-32-characters-or-some-more"));
+            site.cluster().startBroker(1);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(site.tier(0, "undelete")).contains("replaced at"));
+
+            site.admin()
+                    .electLeaders(ElectionType.UNCLEAN, Set.of(new TopicPartition("orders", 1)))
+                    .all()
+                    .get();
+
+            assertThat(site.read("orders")).anyMatch(one -> one.endsWith("only here"));
         }
     }
 

@@ -47,8 +47,7 @@ class StoreKeysTest {
 
             cluster.reconfigure(1, Map.of("ottla.backup.key", NEXT));
             assertThatThrownBy(() -> cluster.startBroker(1))
-                    .hasStackTraceContaining(
-                            "The tiered topic events has records that are encrypted with a key which this node lacks");
+                    .hasStackTraceContaining("topic events that are encrypted with a key which this node lacks");
             cluster.reconfigure(1, Map.of("ottla.backup.former.keys", KEY));
             cluster.startBroker(1);
 
@@ -94,6 +93,18 @@ class StoreKeysTest {
 
             await().atMost(PATIENCE).until(() -> !BackupSite.has(store(), "4111 1111"));
             assertThat(site.tier(0, "check --records --topic cards")).contains("ok topic cards");
+
+            site.cluster().stopBroker(1);
+            for (String wrong : List.of("", NEXT)) {
+                site.cluster().reconfigure(1, Map.of("ottla.backup.key", wrong));
+                assertThatThrownBy(() -> site.cluster().startBroker(1))
+                        .hasStackTraceContaining("topic cards that are encrypted");
+            }
+            site.cluster().reconfigure(1, Map.of("ottla.backup.former.keys", KEY));
+            site.cluster().startBroker(1);
+            site.send("cards", 10);
+            site.tier(0, "flush");
+            assertThat(BackupSite.has(store(), "4111 1111")).isFalse();
         }
     }
 }

@@ -364,10 +364,11 @@ class WholeBackupTest {
             site.tier(0, "flush --topic orders");
             assertThat(files(store(), ".log")).hasSize(1);
 
+            site.send("orders", 50);
             List<String> orders = site.read("orders");
             site.delete("orders");
             site.tier(0, "undelete --topic orders --execute");
-            assertThat(site.read("orders")).hasSize(122).isEqualTo(orders);
+            assertThat(site.read("orders")).hasSize(172).isEqualTo(orders);
         }
     }
 
@@ -383,6 +384,11 @@ class WholeBackupTest {
         }
         try (BackupSite fresh =
                 BackupSite.of(nodes().set("ottla.backup.key", KEY).set("ottla.backup.enable", "false"))) {
+            Path states = store().resolve(restore.substring(restore.lastIndexOf(' ') + 1))
+                    .resolve("state");
+            Path away = Files.move(states, folder.resolve("away"));
+            assertThat(fresh.tier(1, restore)).contains("failed state: the backup has none");
+            Files.move(away, states);
             assertThat(fresh.tier(0, restore)).contains("it had a backup, and this cluster has none");
 
             assertThat(fresh.tier(1, "flush")).contains("topic orders: its only copy is in the folder");

@@ -108,6 +108,9 @@ public interface PartContext {
     /** The key of the backup, which a restored cluster has too. It also accepts the seals of former keys. */
     Optional<NodeKey> backupKey();
 
+    /** Why a part must write nothing by itself: the backup has, or may have, records that its writes would shut out. */
+    Optional<String> awaitedRestore();
+
     /** The links and mirrors that this node knows. */
     NodeMirrors mirrors();
 

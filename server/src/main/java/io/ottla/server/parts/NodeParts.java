@@ -11,6 +11,7 @@ import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.Recoveries;
 import io.ottla.actors.metadata.Stops;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.time.Uptime;
 import io.ottla.clients.ClientSettings;
 import io.ottla.clients.ClusterClients;
 import io.ottla.keys.Identity;
@@ -202,6 +203,8 @@ public final class NodeParts {
     }
 
     private final class Context implements PartContext {
+        private final AwaitedRestore restore = new AwaitedRestore(Uptime.ms());
+
         private final String part;
         private final ClusterClients clients;
         private final AdvertisedAddresses advertised;
@@ -259,6 +262,11 @@ public final class NodeParts {
         @Override
         public boolean allows(Capability capability) {
             return broker.metadata().image().allows(capability);
+        }
+
+        @Override
+        public Optional<String> awaitedRestore() {
+            return restore.obstacle(broker.metadata().image(), broker.settings().get(), isStarting(), Uptime.ms());
         }
 
         @Override

@@ -45,7 +45,7 @@ public final class NodeTiers implements AutoCloseable {
         }
     }
 
-    /** Refuses a broker that could not read tiered records. */
+    /** Refuses a broker that lacks a key of the store. */
     public void requireKeys() {
         tiers.orElseThrow().missingKey().ifPresent(why -> {
             throw new ConfigException(why);

@@ -107,15 +107,15 @@ class RecordsOnNodeTest {
 
     @Test
     void getPrintsTheNewestValueOfAKeyAndTellsAnAbsentKeyFromAnUnfinishedSearch() throws IOException {
-        run(0, "topic create stock --partitions 3");
-        run(0, "produce stock --key-separator = --partition 2 --file " + file("bolt=1\nnut=5\nbolt=2\n"));
-        run(0, "produce stock --key-separator = --partition 0 --null - --file " + file("nut=-\nbolt=3\n"));
+        run(0, "topic create parts --partitions 3");
+        run(0, "produce parts --key-separator = --partition 2 --file " + file("bolt=1\nnut=5\nbolt=2\n"));
+        run(0, "produce parts --key-separator = --partition 0 --null - --file " + file("nut=-\nbolt=3\n"));
 
-        assertThat(run(0, "get stock bolt").out()).isEqualTo("3\n");
-        assertThat(run(0, "get stock bolt --partition 2 --json").out()).contains("\"offset\":2");
-        assertThat(run(3, "get stock nut").err()).contains("deleted at partition 0, offset 0");
-        assertThat(run(3, "get stock screw").err()).contains("no committed record with this key");
-        assertThat(run(1, "get stock screw --timeout 0").err()).contains("has not finished", "5 offsets are left");
+        assertThat(run(0, "get parts bolt").out()).isEqualTo("3\n");
+        assertThat(run(0, "get parts bolt --partition 2 --json").out()).contains("\"offset\":2");
+        assertThat(run(3, "get parts nut").err()).contains("deleted at partition 0, offset 0");
+        assertThat(run(3, "get parts screw").err()).contains("no committed record with this key");
+        assertThat(run(1, "get parts screw --timeout 0").err()).contains("has not finished", "5 offsets are left");
     }
 
     @Test

@@ -98,7 +98,8 @@ public record StoreRepair(TierContext context, StatusCollector statuses, StoreRe
                                 0,
                                 Optional.empty(),
                                 copy,
-                                copy.map(old -> new Copy(Uuid.randomUuid(), old.keyId())))));
+                                copy.map(old -> new Copy(Uuid.randomUuid(), old.keyId())),
+                                false)));
             }
         }
     }

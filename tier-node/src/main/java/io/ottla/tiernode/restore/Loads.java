@@ -68,8 +68,23 @@ record Loads(StatusCollector statuses, Map<TopicPartition, Long> ends) implement
         TierContext.offsets(on.admin(), loaded, OffsetSpec.latest(), TierContext.TIMEOUT)
                 .forEach((partition, end) -> {
                     if (end < ends.getOrDefault(partition, 0L)) {
-                        on.job().fail("partition", partition.toString(), PartitionPlan.differs(partition.topic()));
+                        on.job()
+                                .fail(
+                                        "partition",
+                                        partition.toString(),
+                                        isOfAnotherCluster(on, partition.topic())
+                                                ? "the store has got more of its records since it was restored; delete the topic and run the command again, if its records may go"
+                                                : PartitionPlan.differs(partition.topic()));
                     }
                 });
+    }
+
+    private static boolean isOfAnotherCluster(Execution on, String topic) {
+        MetadataImage image = on.context().image();
+        return image.topics()
+                .topic(topic)
+                .flatMap(one -> image.tiers().backup(one.id()).origin())
+                .filter(origin -> !origin.folder().startsWith(on.keys().clusterId() + "/"))
+                .isPresent();
     }
 }

@@ -73,6 +73,9 @@ record LostCluster(Execution on, String from, Wish wish) {
                 savedMs));
         found.forEach(one -> names.add(one.name()));
         tellOfMissing(saved, names);
+        if (index.isEmpty() && wish.topic().isEmpty() && found.stream().anyMatch(FoundTopic::isBackup)) {
+            wish.tellOfLack(job, "state", "", "the backup has none, so nothing tells which topics it had");
+        }
         TopicTakeOver.signOfLife(context, index)
                 .filter(any -> wish.takeOver())
                 .ifPresent(sign -> job.note(

@@ -3,9 +3,11 @@ package io.ottla.tiernode.restore;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.metadata.tier.Tombstone;
 import io.ottla.tier.copy.Purge;
+import io.ottla.tier.read.Loader;
 import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.KeptCopy;
@@ -51,21 +53,9 @@ record OwnStore(Execution on, StatusCollector statuses, Wish wish) {
                                 !context.isTiered(topic) && !topic.mirrorState().mirrored())
                         .isPresent())
                 .toList();
-        List<Survey.Topic> forgotten = new ArrayList<>();
-        for (FoundTopic one : restorer.bestOf(unknown.stream()
+        List<FoundTopic> forgotten = restorer.bestOf(unknown.stream()
                 .filter(one -> one.retired().isEmpty() && !ofLiving.contains(one))
-                .toList())) {
-            if (one.isBackup() && image.topics().topic(one.name()).isPresent() && !TopicPlan.isLoadedFrom(image, one)) {
-                on.job()
-                        .skip(
-                                "folder",
-                                one.folder(),
-                                "it holds a forgotten backup of " + one.name() + "; delete it when nothing needs it");
-            } else {
-                forgotten.add(topics.of(
-                        point.withAdopted(one), List.of(), Optional.of(point.wholeUntil(one)), change -> change));
-            }
-        }
+                .toList());
         if (wish.topic().isPresent()
                 && context.tieredTopics(wish.topic()).isEmpty()
                 && forgotten.isEmpty()
@@ -87,22 +77,50 @@ record OwnStore(Execution on, StatusCollector statuses, Wish wish) {
         }
         Map<TopicPartition, Long> after = new HashMap<>(now);
         tiered.forEach(one -> raise(after, one.topic().name(), one.found()));
-        Stream.concat(ofLiving.stream(), forgotten.stream().map(Survey.Topic::found))
-                .forEach(one -> raise(after, one.name(), one.partitions()));
+        copies.forEach(one -> raise(
+                after,
+                one.topic().name(),
+                one.found().partitions().stream()
+                        .filter(partition -> !one.differs().contains(partition.partition()))
+                        .toList()));
+        forgotten.forEach(one -> raise(after, one.name(), one.partitions()));
         Map<TopicIdPartition, Survey.Range> ranges = new HashMap<>();
         image.topics().all().stream()
                 .flatMap(one -> TierContext.partitions(one).stream())
                 .forEach(id -> ranges.put(id, new Survey.Range(0, after.getOrDefault(id.topicPartition(), 0L))));
         Optional<RestorePoint.Saved> ahead = point.between(now, after);
+        Loader loader = new Loader(context.indexes(on.store()));
+        List<Survey.Copy> filled = new ArrayList<>();
+        for (Survey.Copy one : copies) {
+            filled.add(
+                    SourceOffsets.areIn(one.found(), loader)
+                            ? new Survey.Copy(
+                                    one.topic(),
+                                    SourceOffsets.cut(one.found(), ahead),
+                                    one.logEnds(),
+                                    one.differs(),
+                                    true)
+                            : one);
+        }
+        List<Survey.Topic> created = new ArrayList<>();
+        for (FoundTopic one : forgotten) {
+            List<TierPointer> pointers =
+                    (SourceOffsets.areIn(one, loader) ? SourceOffsets.cut(one, ahead) : one).pointers();
+            created.add(topics.of(
+                    point.withAdopted(one),
+                    List.of(),
+                    Optional.of(point.wholeUntil(one)),
+                    change -> change.as(pointers, Optional.empty())));
+        }
         List<Survey.Group> groups = ahead.isPresent()
                 ? topics.groups(states, ahead.get().index(), (group, offset) -> Optional.of(offset))
                 : List.of();
         return Optional.of(new Survey(
                 Survey.Here.of(context),
                 wish,
-                forgotten,
+                created,
                 tiered,
-                copies,
+                filled,
                 ranges,
                 new Survey.Groups(groups, true, false),
                 Optional.empty(),
@@ -143,7 +161,8 @@ record OwnStore(Execution on, StatusCollector statuses, Wish wish) {
                 IntStream.range(0, gaps.size())
                         .filter(number -> gaps.get(number) == KeptCopy.Gap.OTHER_RECORDS)
                         .boxed()
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                false);
     }
 
     private List<Survey.Tiered> tiered(Restorer restorer) throws IOException {

@@ -66,7 +66,9 @@ record PartitionPlan(Survey.Here here, Wish wish, Plan plan) {
                         "partition",
                         partition.toString(),
                         "its copy has more records than its log. Raise the level with 'ottla cluster level --raise', then run the command again");
-            } else if (logEnd < end && topics.isReadable(found)) {
+            } else if (logEnd < end
+                    && topics.isReadable(found)
+                    && (wish.acceptsLoss() || !wouldExpire(new TopicIdPartition(topic.id(), partition), one))) {
                 plan.restore(
                         "partition",
                         partition.toString(),
@@ -76,7 +78,6 @@ record PartitionPlan(Survey.Here here, Wish wish, Plan plan) {
                 ends.put(partition, end);
             }
         }
-        retire(here, found, plan);
         return ends;
     }
 

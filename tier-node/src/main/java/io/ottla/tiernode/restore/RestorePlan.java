@@ -1,5 +1,6 @@
 package io.ottla.tiernode.restore;
 
+import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tiernode.job.Action;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 
@@ -39,7 +41,9 @@ final class RestorePlan {
         survey.state().ifPresent(state -> new StatePlan(survey.here(), state, records).settings());
         PartitionPlan partitions = new PartitionPlan(survey.here(), survey.wish(), records);
         survey.tiered().forEach(partitions::adopt);
-        survey.copies().forEach(copy -> loads.putAll(partitions.fill(copy)));
+        survey.copies().stream()
+                .filter(copy -> !copy.hasSourceOffsets())
+                .forEach(copy -> loads.putAll(partitions.fill(copy)));
         List<FoundTopic> all = survey.topics().stream().map(Survey.Topic::found).toList();
         for (Survey.Topic topic : survey.topics()) {
             if (isPlacement(topic.found(), all)) {
@@ -60,7 +64,8 @@ final class RestorePlan {
 
     private void create(Survey.Topic topic, Plan plan) {
         FoundTopic found = topic.found();
-        if (new TopicPlan(survey.here(), survey.wish(), plan).create(topic)) {
+        boolean comes = new TopicPlan(survey.here(), survey.wish(), plan).create(topic);
+        if (comes) {
             List<TierPointer> created =
                     topic.create().apply(found.restore(false)).pointers();
             for (int number = 0; number < created.size(); number++) {
@@ -72,9 +77,17 @@ final class RestorePlan {
                     loads.put(new TopicPartition(found.name(), number), pointer.next());
                 }
             }
-            if (survey.groups().onlyForward()) {
-                PartitionPlan.retire(survey.here(), found, plan);
-            }
+        }
+        boolean taken = survey.here().image().topics().topic(found.name()).isPresent();
+        if (survey.groups().onlyForward() && (comes || taken)) {
+            PartitionPlan.retire(survey.here(), found, plan);
+        }
+        if (survey.groups().onlyForward() && taken && !comes && found.isBackup()) {
+            plan.note(
+                    "folder",
+                    found.folder(),
+                    "'ottla tier undelete --topic " + found.name()
+                            + " --as NAME' brings the forgotten topic back while it is kept");
         }
     }
 
@@ -99,6 +112,15 @@ final class RestorePlan {
         if (!waits) {
             // Connect begins once its placement topic exists.
             placements.forEach(topic -> create(topic, plan));
+        }
+        if (!incomplete) {
+            survey.copies().stream()
+                    .filter(Survey.Copy::hasSourceOffsets)
+                    .forEach(copy -> loads.putAll(new PartitionPlan(survey.here(), survey.wish(), plan).fill(copy)));
+        }
+        if (!incomplete || survey.wish().acceptsLoss()) {
+            // This lets Connect start.
+            survey.copies().forEach(copy -> PartitionPlan.retire(survey.here(), copy.found(), plan));
         }
         Optional<SchemaPlan> schemas = survey.schemas().map(found -> new SchemaPlan(survey.here(), found, plan));
         if (survey.groups().onlyForward()) {
@@ -131,6 +153,26 @@ final class RestorePlan {
         if (!loads.isEmpty()) {
             plan.change("loads", "", "", awaitLoads.apply(loads));
         }
+        survey.copies().stream()
+                .filter(copy -> !incomplete
+                        && copy.hasSourceOffsets()
+                        && records.has(JobReport.Outcome.RESTORED)
+                        && copy.differs().isEmpty()
+                        && survey.here()
+                                .image()
+                                .tiers()
+                                .tombstones()
+                                .containsKey(copy.found().folderId()))
+                .forEach(copy -> plan.change(
+                        "topic",
+                        copy.topic().name(),
+                        "its former copy goes, because sources would skip records with its later offsets",
+                        on -> {
+                            if (on.job().hasFailed()) {
+                                throw new KafkaException("its former copy stays, because records are still missing");
+                            }
+                            new Action.Ask(new TierChange.Erase(copy.found().folderId())).apply(on);
+                        }));
         if (survey.groups().onlyForward() && records.has(JobReport.Outcome.RESTORED)) {
             groups.forward(!incomplete);
         }

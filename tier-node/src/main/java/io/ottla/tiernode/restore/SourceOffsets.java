@@ -40,16 +40,12 @@ final class SourceOffsets {
             return topic;
         }
         Optional<RestorePoint.Saved> state = chosen.or(point::oldest);
-        List<Long> ends = state.map(one -> one.topics().get(topic.folder()))
-                .map(StatePart.Tiered::logEnds)
-                .orElse(List.of());
-        FoundTopic cut = topic.below(IntStream.range(0, topic.partitions().size())
-                .mapToObj(number -> number < ends.size() ? ends.get(number) : 0L)
-                .toList());
+        FoundTopic cut = cut(topic, state);
         if (!topic.name().startsWith("mm2-offsets.")) {
             steps.note("connect", topic.name(), "its connectors stay stopped until 'ottla connect start'");
         }
-        if (!cut.ends().equals(topic.ends()) && !ends.isEmpty()) {
+        if (!cut.ends().equals(topic.ends())
+                && state.filter(one -> one.topics().containsKey(topic.folder())).isPresent()) {
             steps.note(
                     "topic",
                     topic.name(),
@@ -69,7 +65,7 @@ final class SourceOffsets {
     }
 
     /** Whether the first key of a compacted topic names a connector and a partition of its source. Waits for the store. */
-    private static boolean areIn(FoundTopic topic, Loader loader) throws IOException {
+    static boolean areIn(FoundTopic topic, Loader loader) throws IOException {
         if (!topic.isBackup()
                 || !StateSaver.mayHaveSourceOffsets(topic.name())
                 || !topic.newest().topic().isCompacted()) {
@@ -121,5 +117,15 @@ final class SourceOffsets {
 
     private static String key(Record record) {
         return record.hasKey() ? StandardCharsets.UTF_8.decode(record.key()).toString() : "";
+    }
+
+    /** The topic as far as it went at this state; without any record if there is none. */
+    static FoundTopic cut(FoundTopic topic, Optional<RestorePoint.Saved> state) {
+        List<Long> ends = state.map(one -> one.topics().get(topic.folder()))
+                .map(StatePart.Tiered::logEnds)
+                .orElse(List.of());
+        return topic.below(IntStream.range(0, topic.partitions().size())
+                .mapToObj(number -> number < ends.size() ? ends.get(number) : 0L)
+                .toList());
     }
 }

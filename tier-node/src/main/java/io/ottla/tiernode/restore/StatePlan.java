@@ -93,7 +93,10 @@ record StatePlan(Survey.Here here, Survey.State state, Plan plan) {
             }
         }
         if (state.hadBackup() && !here.backup().enabled()) {
-            plan.note("cluster", "", "it had a backup, and this cluster has none: set ottla.backup.enable=true");
+            plan.note(
+                    "cluster",
+                    "",
+                    "it had a backup, and this cluster has none: set ottla.backup.enable=true, unless this is a drill");
         }
         plan.note(
                 "state",

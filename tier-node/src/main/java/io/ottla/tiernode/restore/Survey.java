@@ -85,8 +85,16 @@ record Survey(
             Map<Integer, TierStatus.PartitionRow> rows,
             boolean hasMorePartitions) {}
 
-    /** {@code differs} names the partitions that were written since, with other records. */
-    record Copy(TopicImage topic, FoundTopic found, Map<Integer, Long> logEnds, Set<Integer> differs) {}
+    /**
+     * @param differs the partitions that were written since, with other records
+     * @param hasSourceOffsets whether connectors go on from its records, so that it is filled only with all other topics
+     */
+    record Copy(
+            TopicImage topic,
+            FoundTopic found,
+            Map<Integer, Long> logEnds,
+            Set<Integer> differs,
+            boolean hasSourceOffsets) {}
 
     /**
      * @param onlyForward whether the cluster has gone back in time, so that its groups have offsets that may be too low

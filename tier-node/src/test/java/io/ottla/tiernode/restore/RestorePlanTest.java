@@ -225,7 +225,7 @@ class RestorePlanTest {
     @Test
     void aShorterLogIsFilledAndAForgottenFolderIsKept() {
         inPlace = true;
-        copies.add(new Survey.Copy(existing(), copy("orders", ORDERS, 0, 300, ""), Map.of(0, 100L), Set.of()));
+        copies.add(new Survey.Copy(existing(), copy("orders", ORDERS, 0, 300, ""), Map.of(0, 100L), Set.of(), false));
         ranges.put(new TopicIdPartition(ORDERS, FIRST), new Survey.Range(0, 300));
         group("behind", 290, Optional.of(290L), Map.of(FIRST, 100L));
         group("ahead", 50, Optional.of(50L), Map.of(FIRST, 100L));
@@ -239,11 +239,34 @@ class RestorePlanTest {
     }
 
     @Test
+    void sourceOffsetsComeBackOnlyWithAllOtherRecords() {
+        inPlace = true;
+        TopicImage topic = existing();
+        copies.add(new Survey.Copy(topic, copy("orders", ORDERS, 0, 300, ""), Map.of(0, 100L), Set.of(), true));
+        plan(ALL);
+        assertThat(actions(TierChange.Fill.class)).hasSize(1);
+
+        copies.add(new Survey.Copy(topic, copy("orders", ORDERS, 0, 300, ""), Map.of(0, 120L), Set.of(0), false));
+        plan(ALL);
+        assertThat(actions(TierChange.class)).isEmpty();
+    }
+
+    @Test
+    void aForgottenTopicWhoseNameIsTakenIsKept() {
+        inPlace = true;
+        existing();
+        found(copy("orders", new Uuid(1, 2), 0, 70, ""), 0);
+
+        assertThat(plan(ALL)).contains("failed topic orders", "undelete --topic orders --as NAME");
+        assertThat(actions(TierChange.class)).singleElement().isInstanceOf(TierChange.Keep.class);
+    }
+
+    @Test
     void aLogWithOtherRecordsIsLeftAloneAndOneThatHasAllNeedsNoStep() {
         inPlace = true;
         TopicImage topic = existing();
-        copies.add(new Survey.Copy(topic, copy("orders", ORDERS, 0, 300, ""), Map.of(0, 120L), Set.of(0)));
-        copies.add(new Survey.Copy(topic, copy("orders", ORDERS, 0, 100, ""), Map.of(0, 120L), Set.of()));
+        copies.add(new Survey.Copy(topic, copy("orders", ORDERS, 0, 300, ""), Map.of(0, 120L), Set.of(0), false));
+        copies.add(new Survey.Copy(topic, copy("orders", ORDERS, 0, 100, ""), Map.of(0, 120L), Set.of(), false));
 
         assertThat(plan(ALL))
                 .containsOnlyOnce("failed partition orders-0: its log has other records")

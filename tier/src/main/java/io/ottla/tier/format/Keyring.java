@@ -20,9 +20,14 @@ public record Keyring(Optional<BackupKey> current, List<BackupKey> former, Set<S
         return Stream.concat(current.stream(), former.stream()).toList();
     }
 
+    /** The key with this id. */
+    public Optional<BackupKey> find(String keyId) {
+        return all().stream().filter(key -> key.id().equals(keyId)).findAny();
+    }
+
     /** Whether it has the key with this id. */
     public boolean has(String keyId) {
-        return all().stream().anyMatch(key -> key.id().equals(keyId));
+        return find(keyId).isPresent();
     }
 
     /** The bytes in clear. Fails with DAMAGED if no key fits. */

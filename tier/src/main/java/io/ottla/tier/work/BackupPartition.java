@@ -4,8 +4,10 @@ import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TopicBackup;
+import io.ottla.limits.Capability;
 import io.ottla.storage.LogView;
 import io.ottla.tier.state.Blockage;
+import io.ottla.tier.state.CopyRules;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -93,10 +95,15 @@ final class BackupPartition {
         boolean fits = topic.settings().fits(topic.treatment(), id.topicId(), backup.copy());
         differsSinceMs = fits ? AGREES : differsSinceMs == AGREES ? host.uptimeMs() : differsSinceMs;
         if (!fits && id.partition() == 0 && hasSettled(topic, backup.copy())) {
-            switchCopy(topic, backup.copy());
+            switchCopy(topic, backup.copy(), false);
         }
         boolean copies = topic.treatment().copies();
-        if (fits && copies) {
+        // Until all brokers have a new key, the copy goes on with the one that it has.
+        boolean goesOn = fits
+                || backup.copy()
+                        .filter(copy -> topic.settings().keys().has(copy.keyId()))
+                        .isPresent();
+        if (goesOn && copies) {
             copy(topic, backup.copy().orElseThrow());
             return;
         }
@@ -149,7 +156,14 @@ final class BackupPartition {
         }
         flushTo = work.look(topic, flushTo) ? flushTo : -1;
         Optional<String> misfit = work.misfit();
-        if (misfit.isPresent() && switchCopy(topic, Optional.of(copy))) {
+        if (misfit.isPresent()
+                && switchCopy(
+                        topic,
+                        Optional.of(copy),
+                        work.isForgotten()
+                                && !topic.mirrored()
+                                && !CopyRules.isRewrittenAtStart(id.topic())
+                                && host.image().allows(Capability.WHOLE_BACKUP))) {
             LOG.warn(
                     "{}: the backup of its topic begins anew, because {}. 'ottla tier undelete' shows the old copy while it is kept",
                     id.topicPartition(),
@@ -160,7 +174,7 @@ final class BackupPartition {
                 id, wholeMs, Math.max(0, host.wallMs() - (wholeMs > 0 ? wholeMs : beganMs)), work.shown()));
     }
 
-    private boolean switchCopy(BackupTopic topic, Optional<Copy> from) {
+    private boolean switchCopy(BackupTopic topic, Optional<Copy> from, boolean forgotten) {
         Uuid drawn = new Uuid(
                 shared.tools().random().getAsLong() >>> 1,
                 shared.tools().random().getAsLong());
@@ -170,7 +184,8 @@ final class BackupPartition {
                         id.partition(),
                         Optional.of(leaderEpoch),
                         from,
-                        topic.settings().copy(topic.treatment(), id.topicId(), drawn)));
+                        topic.settings().copy(topic.treatment(), id.topicId(), drawn),
+                        forgotten));
     }
 
     private boolean ask(TierChange change) {

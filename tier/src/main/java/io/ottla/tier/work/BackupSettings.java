@@ -5,6 +5,7 @@ import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.Copy;
+import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.actors.metadata.tier.TopicBackup;
 import io.ottla.limits.Capability;
 import io.ottla.limits.LetterTopic;
@@ -97,19 +98,25 @@ public record BackupSettings(
         return keys.current();
     }
 
-    /** Why a broker with these settings could not read a tiered topic, whose objects are the only copy. */
+    /** Why a broker with these settings must not serve: it could not read a tiered topic, or would replace encrypted copies on a guess. */
     public Optional<String> missingKey(MetadataImage image) {
-        for (var tiered : image.tiers().topics().entrySet()) {
-            Optional<String> missing = tiered.getValue().pointers().values().stream()
-                    .flatMap(pointer -> pointer.totals().keyIds().stream())
-                    .filter(id -> !keys.has(id) && !keys.lost().contains(id))
+        for (TopicImage topic : image.topics().all()) {
+            TieredTopic tiered = image.tiers().topic(topic.id());
+            Stream<String> needed = tiered.enabled()
+                    ? tiered.pointers().values().stream().flatMap(pointer -> pointer.totals().keyIds().stream())
+                    : image
+                            .tiers()
+                            .backup(topic.id())
+                            .copy()
+                            .map(Copy::keyId)
+                            .filter(id -> enabled && !id.isEmpty())
+                            .stream();
+            Optional<String> missing = needed.filter(
+                            id -> !keys.has(id) && !keys.lost().contains(id))
                     .findAny();
-            Optional<TopicImage> topic = image.topics()
-                    .topic(tiered.getKey())
-                    .filter(any -> tiered.getValue().enabled());
-            if (missing.isPresent() && topic.isPresent()) {
-                return Optional.of("The tiered topic " + topic.get().name()
-                        + " has records that are encrypted with a key which this node lacks. Set that key as " + KEY
+            if (missing.isPresent()) {
+                return Optional.of("The store has records of topic " + topic.name()
+                        + " that are encrypted with a key which this node lacks. Set that key as " + KEY
                         + ", or add it to " + FORMER_KEYS + ". If it is lost, add " + LOST + missing.get()
                         + " there; those records then cannot be read.");
             }

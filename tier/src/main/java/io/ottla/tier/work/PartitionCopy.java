@@ -43,11 +43,12 @@ final class PartitionCopy implements Rounds.Owner {
     private long waitsSinceMs = AT_ONCE;
 
     private Optional<String> misfit = Optional.empty();
+    private boolean forgotten;
     private Optional<Blockage> shown = Optional.empty();
 
     record Place(TopicIdPartition id, int leaderEpoch, Copy copy) {}
 
-    private record Listed(Optional<String> misfit, long wholeMs) {}
+    private record Listed(Optional<String> misfit, long wholeMs, boolean forgotten) {}
 
     /** {@code log} is empty while the replica does not lead in this epoch, and may be asked on any thread. */
     PartitionCopy(Shared shared, Janitor janitor, Place place, Supplier<Optional<LogView>> log, Runnable lookAgain) {
@@ -71,6 +72,11 @@ final class PartitionCopy implements Rounds.Owner {
     /** Why this copy cannot go on. */
     Optional<String> misfit() {
         return misfit;
+    }
+
+    /** Whether the store has records that the log and the metadata have forgotten, as after a start from older folders. */
+    boolean isForgotten() {
+        return forgotten;
     }
 
     /** The copy has all records from before this wall time; 0 if no such time is known. */
@@ -152,6 +158,7 @@ final class PartitionCopy implements Rounds.Owner {
         rounds.list(indexes -> listed(indexes, pointer), found -> {
             listed = true;
             misfit = misfit.or(found::misfit);
+            forgotten = found.forgotten();
             marks = marks.from(found.wholeMs(), pointer.next());
             return 0;
         });
@@ -160,18 +167,21 @@ final class PartitionCopy implements Rounds.Owner {
     private Listed listed(Indexes indexes, TierPointer pointer) throws IOException {
         StoreHistory history = new Sweep(indexes, sweeps.folder(), sweeps::pointer, sweeps::leader).history();
         Optional<String> objection = history.objection(pointer, 0).map(PartitionCopy::ofObjection);
-        if (objection.isEmpty() && history.newestVersion() > pointer.version()) {
+        Optional<String> lack = Optional.empty();
+        if (history.otherOwner().isEmpty() && history.newestVersion() > pointer.version()) {
             // The metadata may have forgotten this round, and the log its records.
             TierPointer newer =
                     indexes.catalog(history.newest().orElseThrow().key()).pointer();
-            objection = CopyRules.divergence(log.get().orElseThrow(ProgressListener.Voided::new), newer);
+            lack = CopyRules.divergence(log.get().orElseThrow(ProgressListener.Voided::new), newer);
+            objection = lack.isPresent() ? lack : objection;
         }
         Optional<ManifestName> name = objection.isEmpty() ? pointer.manifest() : Optional.empty();
         return new Listed(
                 objection,
                 name.isPresent()
                         ? indexes.catalog(name.get()).manifest().wholeMs().orElse(0L)
-                        : 0);
+                        : 0,
+                lack.isPresent());
     }
 
     /** Without the remedy, which is for tiered topics. */
@@ -188,7 +198,7 @@ final class PartitionCopy implements Rounds.Owner {
         BackupSource source = new BackupSource(
                 log,
                 config,
-                topic.settings().key().filter(key -> !place.copy().keyId().isEmpty()),
+                topic.settings().keys().find(place.copy().keyId()),
                 renews,
                 host.image().allows(Capability.WHOLE_BACKUP),
                 marks,

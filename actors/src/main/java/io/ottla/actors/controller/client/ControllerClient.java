@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.Uuid;
@@ -34,6 +35,8 @@ public final class ControllerClient {
     private final RequestSender sender;
     private final ActorSystem<?> system;
     private final MetadataCache metadata;
+    private volatile BiFunction<List<Uuid>, Duration, CompletionStage<?>> beforeDeletion =
+            (_, _) -> CompletableFuture.completedFuture(true);
 
     /** A client of the controller behind this reference (a {@link ControllerProxy}). */
     public ControllerClient(ActorRef<Controller.Command> controller, ActorSystem<?> system, MetadataCache metadata) {
@@ -70,6 +73,18 @@ public final class ControllerClient {
 
     /** Deletes topics. */
     public CompletionStage<Controller.TopicsChanged> deleteTopics(List<Uuid> topicIds, Duration timeout) {
+        return beforeDeletion
+                .apply(topicIds, timeout.dividedBy(2))
+                .handle((_, _) -> true)
+                .thenCompose(_ -> deleteNow(topicIds, timeout));
+    }
+
+    /** Has deletions through this node wait for some work, which must end within the given time. They go on if it fails. */
+    public void beforeDeletion(BiFunction<List<Uuid>, Duration, CompletionStage<?>> work) {
+        beforeDeletion = work;
+    }
+
+    private CompletionStage<Controller.TopicsChanged> deleteNow(List<Uuid> topicIds, Duration timeout) {
         return changeTopics(RequestBatches.of(topicIds), Controller.DeleteTopics::new, timeout);
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.ForgottenCopies;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
@@ -36,16 +38,18 @@ final class BackupDecisions {
         if (change instanceof TierChange.SwitchCopy wanted) {
             wanted.leaderEpoch()
                     .ifPresent(epoch -> requireLeader(image, broker, wanted.topicId(), wanted.partition(), epoch));
-            return changed(switched(image, wanted));
+            List<TierEvent> switched = switched(image, wanted);
+            boolean marks = wanted.forgotten() && !switched.isEmpty();
+            return marks ? marking(image, switched, wanted.from().orElseThrow().id(), true) : changed(switched);
         } else if (change instanceof TierChange.Loaded loaded) {
             requireLeader(image, broker, loaded.topicId(), loaded.partition(), loaded.leaderEpoch());
             return changed(List.of(new TierEvent.LoadChanged(loaded.topicId(), loaded.partition(), Optional.empty())));
         } else if (change instanceof TierChange.Fill fill) {
             return filled(image, fill);
         } else if (change instanceof TierChange.Keep keep) {
-            return changed(kept(image.tiers(), keep.id()));
+            return marking(image, kept(image.tiers(), keep.id()), keep.id(), false);
         } else if (change instanceof TierChange.Erase erase) {
-            return changed(erased(image.tiers(), erase.id()));
+            return marking(image, erased(image.tiers(), erase.id()), erase.id(), false);
         }
         TierChange.RestoreUser user = (TierChange.RestoreUser) change;
         ScramMechanism mechanism = ScramMechanism.forMechanismName(user.mechanism());
@@ -57,6 +61,12 @@ final class BackupDecisions {
                 ? List.of()
                 : List.of(new MetadataEvent.SecurityChanged(
                         new SecurityEvent.CredentialChanged(user.name(), mechanism, Optional.of(keys))));
+    }
+
+    private static List<MetadataEvent> marking(
+            MetadataImage image, List<TierEvent> changes, Uuid copy, boolean forgotten) {
+        return Stream.concat(changed(changes).stream(), ForgottenCopies.marked(image, copy, forgotten).stream())
+                .toList();
     }
 
     private static List<TierEvent> switched(MetadataImage image, TierChange.SwitchCopy wanted) {
@@ -78,6 +88,14 @@ final class BackupDecisions {
                 .filter(id -> !id.equals(topicId))
                 .ifPresent(id -> events.add(new TierEvent.TopicSwitched(id, true)));
         events.add(new TierEvent.BackupChanged(topicId, wanted.to(), backup.origin()));
+        // The new copy gets nothing of a partition without a leader, whose log may be lost.
+        TopicImage topic = image.topics().topic(topicId).orElseThrow();
+        if (wanted.to().filter(copy -> !copy.id().equals(topicId)).isPresent()
+                && image.allows(Capability.WHOLE_BACKUP)) {
+            topic.partitions().stream()
+                    .filter(one -> !one.hasLeader())
+                    .forEach(one -> refill(tiers, topic, one.partition()).ifPresent(events::add));
+        }
         return events;
     }
 
@@ -157,18 +175,21 @@ final class BackupDecisions {
             int number = election.partition();
             PartitionImage before = topic.partition(number).orElseThrow();
             if (!before.hasLeader()
-                    && (before.emptied().contains(election.leader()) || image.allows(Capability.WHOLE_BACKUP))
-                    && !topic.mirrorState().mirrored()
-                    && tiers.backup(topic.id()).load(number).isEmpty()) {
-                tiers.storedAs(topic.id())
-                        .filter(copy -> !copy.equals(topic.id()))
-                        .map(copy -> tiers.topic(copy).pointer(number))
-                        .filter(pointer -> pointer.next() > 0)
-                        .ifPresent(pointer ->
-                                loads.add(new TierEvent.LoadChanged(topic.id(), number, Optional.of(pointer))));
+                    && (before.emptied().contains(election.leader()) || image.allows(Capability.WHOLE_BACKUP))) {
+                refill(tiers, topic, number).ifPresent(loads::add);
             }
         }
         return changed(loads);
+    }
+
+    private static Optional<TierEvent> refill(TiersImage tiers, TopicImage topic, int number) {
+        return tiers.storedAs(topic.id())
+                .filter(copy -> !copy.equals(topic.id())
+                        && !topic.mirrorState().mirrored()
+                        && tiers.backup(topic.id()).load(number).isEmpty())
+                .map(copy -> tiers.topic(copy).pointer(number))
+                .filter(pointer -> pointer.next() > 0)
+                .map(pointer -> new TierEvent.LoadChanged(topic.id(), number, Optional.of(pointer)));
     }
 
     static List<MetadataEvent> paused(MetadataImage image, Uuid topicId, TierChange.Mirror mirror) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Elections {
     /** What an unclean election costs. */
     public static final String LOSS =
-            "A replica that is not in sync becomes the leader. The records that it lacks are lost for good, even acknowledged ones. Only a replica that returns with them keeps them for a while, as a stray log. A transaction may lose its end: stop transactional producers first, and look for hanging transactions afterwards.";
+            "A replica that is not in sync becomes the leader. The records that it lacks are lost for good, even acknowledged ones, unless a backup has them. Only a replica that returns with them keeps them for a while, as a stray log. A transaction may lose its end: stop transactional producers first, and look for hanging transactions afterwards.";
 
     private final Admin admin;
 

@@ -47,7 +47,8 @@ final class TopicDeleteCommand implements Callable<Integer> {
             confirmation.require(
                     console,
                     cluster.name(),
-                    "All records of " + String.join(", ", names) + " will be lost for good.",
+                    "All records of " + String.join(", ", names)
+                            + " will be lost for good, unless a backup keeps them.",
                     String.join(" ", names));
             Map<String, KafkaFuture<Void>> results = admin.deleteTopics(names).topicNameValues();
             EachOf.run(names, name -> delete(name, Present.in(results, name)));
