@@ -69,9 +69,10 @@ final class Cogroup<K, A> implements CogroupedKStream<K, A> {
         int i = 0;
         for (var adder : groups.values()) {
             Fold fold = Fold.of(first, adder, merger);
+            int input = i;
             steps[i] = dsl.operator(
                     dsl.name(NamedView.of(named), "-cogroup-agg-" + i, "COGROUPKSTREAM-AGGREGATE"),
-                    context -> windowing.open(table.writer(context), fold),
+                    context -> windowing.open(table.writer(context), fold, input),
                     steps[i]);
             table.materialize(steps[i++]);
         }

@@ -63,7 +63,9 @@ final class GroupedStream<K, V> implements KGroupedStream<K, V> {
                 dsl, materialized, prefix, stream.keys, count ? Serdes.Long() : reduce ? stream.values : null);
         DslTable<R, A> table = new DslTable<>(dsl, store, windowing);
         table.step = dsl.operator(
-                dsl.name(named, prefix), context -> windowing.open(table.writer(context), fold), input(store.name()));
+                dsl.name(named, prefix),
+                context -> windowing.open(table.writer(context), fold, 0),
+                input(store.name()));
         table.step.graceMs = windowing.graceMs();
         table.materialize(table.step);
         return table;

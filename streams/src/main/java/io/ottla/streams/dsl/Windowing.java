@@ -1,5 +1,6 @@
 package io.ottla.streams.dsl;
 
+import io.ottla.streams.operator.AggregateRole;
 import io.ottla.streams.operator.Fold;
 import io.ottla.streams.operator.SessionAggregate;
 import io.ottla.streams.operator.SlidingAggregate;
@@ -80,15 +81,16 @@ record Windowing(@Nullable Object windows, EmitStrategy emit) {
                 : store.window(defaults, retention, size(), emit, sliding);
     }
 
-    Consumer<Record<Object, Object>> open(TableWriter out, Fold fold) {
+    Consumer<Record<Object, Object>> open(TableWriter out, Fold fold, int input) {
+        AggregateRole role = new AggregateRole(input, onClose(emit));
         if (windows instanceof SessionWindows session) {
-            return new SessionAggregate(out, fold, onClose(emit), session);
+            return new SessionAggregate(out, fold, role, session);
         }
         if (windows instanceof SlidingWindows sliding) {
-            return new SlidingAggregate(out, fold, onClose(emit), sliding);
+            return new SlidingAggregate(out, fold, role, sliding);
         }
         return windows instanceof Windows<?> time
-                ? new TimeAggregate(out, fold, onClose(emit), time)
+                ? new TimeAggregate(out, fold, role, time)
                 : TableOperators.aggregate(out, fold);
     }
 }

@@ -24,10 +24,10 @@ public final class SessionAggregate extends WindowAggregate {
     private final long gap;
     private final SessionStore<Object, Object> sessions;
 
-    /** Emits final results if {@code onClose} is set, and updates otherwise. */
+    /** Emits final results or updates, as its role says. */
     @SuppressWarnings("unchecked") // The DSL has built the store for this operator.
-    public SessionAggregate(TableWriter out, Fold fold, boolean onClose, SessionWindows windows) {
-        super(out, fold, onClose, windows.inactivityGap(), windows.gracePeriodMs() + windows.inactivityGap());
+    public SessionAggregate(TableWriter out, Fold fold, AggregateRole role, SessionWindows windows) {
+        super(out, fold, role, windows.inactivityGap(), windows.gracePeriodMs() + windows.inactivityGap());
         gap = windows.inactivityGap();
         sessions = (SessionStore<Object, Object>) store;
     }

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class SlidingAggregate extends WindowAggregate {
     private final long size;
 
-    /** Emits final results if {@code onClose} is set, and updates otherwise. */
-    public SlidingAggregate(TableWriter out, Fold fold, boolean onClose, SlidingWindows windows) {
-        super(out, fold, onClose, windows.timeDifferenceMs(), windows.gracePeriodMs());
+    /** Emits final results or updates, as its role says. */
+    public SlidingAggregate(TableWriter out, Fold fold, AggregateRole role, SlidingWindows windows) {
+        super(out, fold, role, windows.timeDifferenceMs(), windows.gracePeriodMs());
         size = windows.timeDifferenceMs();
     }
 

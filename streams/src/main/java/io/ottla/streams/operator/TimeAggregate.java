@@ -13,9 +13,9 @@ import org.apache.kafka.streams.processor.api.Record;
 public final class TimeAggregate extends WindowAggregate {
     private final Windows<?> windows;
 
-    /** Emits final results if {@code onClose} is set, and updates otherwise. */
-    public TimeAggregate(TableWriter out, Fold fold, boolean onClose, Windows<?> windows) {
-        super(out, fold, onClose, windows.size(), windows.gracePeriodMs());
+    /** Emits final results or updates, as its role says. */
+    public TimeAggregate(TableWriter out, Fold fold, AggregateRole role, Windows<?> windows) {
+        super(out, fold, role, windows.size(), windows.gracePeriodMs());
         this.windows = windows;
     }
 

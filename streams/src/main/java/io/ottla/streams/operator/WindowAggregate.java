@@ -39,22 +39,19 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
     private long streamTime = -1;
 
     @SuppressWarnings("this-escape") // Finals calls back only once records arrive.
-    WindowAggregate(TableWriter out, Fold fold, boolean onClose, long reach, long delay) {
+    WindowAggregate(TableWriter out, Fold fold, AggregateRole role, long reach, long delay) {
         this.out = out;
         this.fold = fold;
         this.delay = delay;
         store = Objects.requireNonNull(out.store);
-        clock = out.context
-                .task()
-                .times()
-                .of(out.context.node(), new OperatorTimes.Windows(store.name(), reach, delay));
+        clock = out.context.task().times().of(role.input(), new OperatorTimes.Windows(store.name(), reach, delay));
         hold = out.hold;
         hold.resumeAt(clock.ms());
         out.context.closers().add(hold::stop);
         keepForReplay();
         out.context.task().afterCommit().add(this::keepForReplay);
-        finals = onClose ? new Finals() : null;
-        if (!onClose) {
+        finals = role.onClose() ? new Finals() : null;
+        if (!role.onClose()) {
             out.context.task().progress().remove(store.name());
         }
     }

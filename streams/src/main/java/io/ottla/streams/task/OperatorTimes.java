@@ -1,8 +1,10 @@
 package io.ottla.streams.task;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -92,16 +94,23 @@ public final class OperatorTimes {
     private final Map<String, Time> times = new TreeMap<>();
     private boolean rewound;
 
-    /** The time of a node that writes this store. A version that renames either begins anew. */
-    public Time of(String node, Windows windows) {
-        Time time = named(nameOf(node, windows.store()));
+    /** The time of one input of a store. Only a cogroup has more than one. The names of nodes do not count, because versions shift them. */
+    public Time of(int input, Windows windows) {
+        Time time = named(prefixOf(windows.store()) + input);
         time.windows = windows;
         return time;
     }
 
-    /** The name of that time in a commit's progress. */
-    static String nameOf(String node, String store) {
-        return PREFIX + Integer.toHexString((node + " " + store).hashCode());
+    private static String prefixOf(String store) {
+        return PREFIX + Integer.toHexString(store.hashCode()) + ".";
+    }
+
+    /** The largest time of a store's inputs in a commit's progress. */
+    static Optional<Long> latest(String store, Map<String, Long> progress) {
+        return progress.entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(prefixOf(store)))
+                .map(Map.Entry::getValue)
+                .max(Comparator.naturalOrder());
     }
 
     private static boolean isAhead(long time, long nowMs) {

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -118,10 +117,7 @@ public final class Task {
             // The close time of the last search for final results is never ahead of the aggregation's time.
             Optional<Long> searched = Optional.ofNullable(progress.get(name));
             ExpiryHold hold = ExpiryHold.on(store);
-            searched.or(() -> context.topology.nodes().stream()
-                            .flatMap(node -> Stream.ofNullable(progress.get(OperatorTimes.nameOf(node.name(), name))))
-                            .max(Comparator.naturalOrder()))
-                    .ifPresentOrElse(hold::keepOpenAt, hold::release);
+            searched.or(() -> OperatorTimes.latest(name, progress)).ifPresentOrElse(hold::keepOpenAt, hold::release);
         });
     }
 
