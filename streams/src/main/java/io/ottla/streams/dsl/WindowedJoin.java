@@ -84,7 +84,8 @@ final class WindowedJoin {
                 first ? options.thisStoreSupplier() : options.otherStoreSupplier(),
                 first ? options.valueSerde() : options.otherValueSerde());
         return new Side(
-                dsl.operator(window, StreamJoin.remember(store), input).owning(store),
+                dsl.operator(window, StreamJoin.remember(store, retentionMs()), input)
+                        .owning(store),
                 store,
                 options.name() == null ? generated : options.name() + suffix,
                 generated);

@@ -45,14 +45,19 @@ public record StreamJoin(
     }
 
     /** The step that passes a record on and then stores it. */
-    public static Operator remember(String name) {
+    public static Operator remember(String name, long retentionMs) {
         return context -> {
             WindowStore<Object, Object> store = context.api().getStateStore(name);
             ValueFormat format = ValueFormat.of(store);
+            StoreClock clock = StoreClock.ofJoin(context, store, retentionMs);
             return record -> {
                 context.forward(record);
                 if (record.key() != null) {
                     long time = record.timestamp();
+                    // A null value stores nothing, and advances only the time of a store in memory.
+                    if (record.value() != null || !store.persistent()) {
+                        clock.advance(time);
+                    }
                     store.put(record.key(), format.wrap(record.value(), time, record.headers()), time);
                 }
             };

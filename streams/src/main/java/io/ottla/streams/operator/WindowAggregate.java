@@ -34,7 +34,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
     final StateStore store;
     private final long delay;
     private final @Nullable Finals finals;
-    private final OperatorTimes.Time clock;
+    private final StoreClock clock;
     private final ExpiryHold hold;
     private long streamTime = -1;
 
@@ -44,22 +44,12 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
         this.fold = fold;
         this.delay = delay;
         store = Objects.requireNonNull(out.store);
-        clock = out.context.task().times().of(role.input(), new OperatorTimes.Windows(store.name(), reach, delay));
+        clock = new StoreClock(
+                out.context, store, role.input(), new OperatorTimes.Windows(store.name(), reach, delay, true));
         hold = out.hold;
-        hold.resumeAt(clock.ms());
-        out.context.closers().add(hold::stop);
-        keepForReplay();
-        out.context.task().afterCommit().add(this::keepForReplay);
         finals = role.onClose() ? new Finals() : null;
         if (!role.onClose()) {
             out.context.task().progress().remove(store.name());
-        }
-    }
-
-    /** Files outlive a kill, and may by then have received writes that no commit covers. */
-    private void keepForReplay() {
-        if (store.persistent() && out.context.task().keepsUncommittedWrites()) {
-            hold.keepForReplay();
         }
     }
 
@@ -83,8 +73,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
         if (out.context.drop(record.key() == null, "its key is null")) {
             return;
         }
-        streamTime = clock.advance(record.timestamp(), out.context.api().currentSystemTimeMs());
-        hold.advanceTo(streamTime);
+        streamTime = clock.advance(record.timestamp());
         if (finals == null) {
             add(record, streamTime - delay);
         } else {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the windows of a built-in store beyond their retention until their final results are emitted (KIP-825), and while a replay
- * from the last commit would need them. Only the emitter, and an aggregation that replays their records, see them. Times are window
+ * from the last commit would need them. Only the emitter, and an operator that replays their records, see them. Times are window
  * starts or session ends.
  */
 public final class ExpiryHold {
@@ -87,6 +87,13 @@ public final class ExpiryHold {
             begun = true;
             foundTime = turnBack.applyAsLong(Math.max(-1, aggregated - windowMs));
         }
+    }
+
+    /** Turns the store of a join back to the time with which it starts. The other side may read it before its next write. */
+    public void joinFrom(long streamTime) {
+        aggregated = streamTime;
+        begun = true;
+        foundTime = turnBack.applyAsLong(streamTime);
     }
 
     /** Call with the timestamp of a row before it is written, because a cache may forward it at once. */

@@ -9,11 +9,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stream times of a task's windowed aggregations. They are committed with the offsets, so that a restart opens no closed window.
+ * The stream times of a task's windowed aggregations and joins. They are committed with the offsets, so that a restart opens no closed window.
  * The task's own time cannot stand in for them, because an operator sees only some of its records.
  *
  * <p>A time that is ahead of the wall clock is committed with a fallback, which a restart takes while the time is still ahead. The
- * fallback closes the windows of the records that were not ahead, and no later ones.
+ * fallback is the time of the last record that was not ahead. With final results it also closes that record's windows, which have had theirs.
  */
 public final class OperatorTimes {
     /** No store's name begins with it. */
@@ -68,7 +68,7 @@ public final class OperatorTimes {
 
         private void addTo(Map<String, Long> progress, String name, Windows shape) {
             progress.put(name, ms);
-            long fallback = believed < 0 ? -1 : closing(believed);
+            long fallback = believed < 0 || !shape.finalResults() ? believed : closing(believed);
             if (fallback < ms) {
                 progress.merge(AHEAD, ms, Math::max);
                 progress.put(FALLBACK + name, fallback);
@@ -88,8 +88,9 @@ public final class OperatorTimes {
      *
      * @param reachMs how far a window goes on behind a record: its size, or the gap of sessions
      * @param delayMs by how much the close time trails the stream time
+     * @param finalResults whether a window that has had its result must get no other
      */
-    public record Windows(String store, long reachMs, long delayMs) {}
+    public record Windows(String store, long reachMs, long delayMs, boolean finalResults) {}
 
     private final Map<String, Time> times = new TreeMap<>();
     private boolean rewound;
