@@ -13,6 +13,8 @@ import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -45,6 +47,22 @@ abstract class GroupConsumer extends SimulatedConsumer {
     abstract void followGroup();
 
     abstract void leave(boolean tellsGroup);
+
+    @Override
+    public Map<MetricName, Metric> metrics() {
+        MetricName name = new MetricName("heartbeat-total", "consumer-coordinator-metrics", "", Map.of());
+        return Map.of(name, new Metric() {
+            @Override
+            public MetricName metricName() {
+                return name;
+            }
+
+            @Override
+            public Object metricValue() {
+                return process.heartbeats;
+            }
+        });
+    }
 
     public void unsubscribe() {
         leave(instanceId == null);

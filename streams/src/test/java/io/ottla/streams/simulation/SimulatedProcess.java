@@ -48,6 +48,9 @@ final class SimulatedProcess implements Scheduler {
     private boolean dead;
     private long frozenUntilMs;
 
+    /** How many heartbeats of each member were answered: one in each round, unless the process or the brokers were away. */
+    long heartbeats;
+
     /** What has ended a thread, if anything has. */
     @Nullable
     Throwable failure;
@@ -139,6 +142,7 @@ final class SimulatedProcess implements Scheduler {
 
     /** Most threads take a step, in any order. */
     void round() {
+        heartbeats += isAwake() && !cluster.log.absent ? 1 : 0;
         List<Worker> order = new ArrayList<>(workers);
         Collections.shuffle(order, cluster.random);
         for (Worker worker : order) {

@@ -2,7 +2,7 @@ package io.ottla.streams.runtime.group;
 
 import java.util.Map;
 
-/** Tells other threads whether the group may have expelled a member that has not noticed yet. */
+/** Tells any thread whether the group may have expelled a member that has not noticed yet. */
 final class Lease {
     /** For a consumer of the application that has no metrics of its heartbeats. */
     static final long UNKNOWN = -1;
@@ -31,9 +31,7 @@ final class Lease {
 
     /** Notes a poll, and how many heartbeats were answered until then. */
     synchronized void polled(long nowMs, long answers) {
-        if (hasLapsed(nowMs, answers)) {
-            confirmedAtAnswers = answers + 2;
-        }
+        noteLapse(nowMs, answers);
         polledMs = nowMs;
         answersAtPoll = answers;
     }
@@ -43,14 +41,14 @@ final class Lease {
     }
 
     synchronized boolean valid(long nowMs, long sinceHeartbeatMs, long answers) {
-        return sincePollMs(nowMs) < maxPollMs
-                && sinceHeartbeatMs < sessionMs
-                && !hasLapsed(nowMs, answers)
-                && answers >= confirmedAtAnswers;
+        noteLapse(nowMs, answers);
+        return sincePollMs(nowMs) < maxPollMs && sinceHeartbeatMs < sessionMs && answers >= confirmedAtAnswers;
     }
 
     /** A slow processor has many answers between two polls. A frozen process has none, yet sends a heartbeat as soon as it wakes. */
-    private boolean hasLapsed(long nowMs, long answers) {
-        return answers != UNKNOWN && sincePollMs(nowMs) >= sessionMs * Math.max(1, answers - answersAtPoll);
+    private void noteLapse(long nowMs, long answers) {
+        if (answers != UNKNOWN && sincePollMs(nowMs) >= sessionMs * Math.max(1, answers - answersAtPoll)) {
+            confirmedAtAnswers = answers + 2;
+        }
     }
 }

@@ -146,9 +146,18 @@ public final class Membership {
         return answer != null || !app.settings().exactlyOnce();
     }
 
-    /** Without a transaction nothing fences the changelog records of a member that was expelled and has not noticed yet. */
+    /** Without a transaction nothing fences the records of a member that was expelled and has not noticed yet. */
+    public boolean maySend() {
+        if (app.settings().exactlyOnce()) {
+            return true;
+        }
+        // A member that waits for a rebalance sends no heartbeats.
+        return answer == null ? lease.valid(app.time().milliseconds(), 0, answeredHeartbeats.getAsLong()) : ownsTasks();
+    }
+
+    /** Whether tasks may process, and their caches be flushed. */
     public boolean mayProcess() {
-        return mayCommit() && (answer == null || app.settings().exactlyOnce() || ownsTasks());
+        return mayCommit() && maySend();
     }
 
     /** Whether the last poll delivered an assignment. */

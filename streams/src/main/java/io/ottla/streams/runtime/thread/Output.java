@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -52,12 +53,15 @@ final class Output implements TaskOutput, AutoCloseable {
     private final String thread;
     private final int index;
     private final ProductionExceptionHandler handler;
+    private final BooleanSupplier maySend;
+    private long allowedAtMs = -1;
 
-    Output(Instance app, String thread, int index, ProductionExceptionHandler handler) {
+    Output(Instance app, String thread, int index, ProductionExceptionHandler handler, BooleanSupplier maySend) {
         this.app = app;
         this.thread = thread;
         this.index = index;
         this.handler = handler;
+        this.maySend = maySend;
     }
 
     /** Under exactly once, creating the producer also ends the transaction that its predecessor left open. */
@@ -125,12 +129,22 @@ final class Output implements TaskOutput, AutoCloseable {
     /** An earlier failure is reported first: it is the reason why this send would block or throw. */
     private Future<?> sendChecked(ProducerRecord<byte[], byte[]> record, Callback callback) {
         check();
+        requireTasks();
         try {
             return begin().send(record, callback);
         } catch (KafkaException e) {
             check();
             throw e;
         }
+    }
+
+    /** A process can pause anywhere, also within a record or a flush. The answer holds for the millisecond in which it was given. */
+    private void requireTasks() {
+        long nowMs = app.time().milliseconds();
+        if (nowMs != allowedAtMs && !maySend.getAsBoolean()) {
+            throw new TaskMigratedException("The thread was out of touch with its group, and may have lost its tasks");
+        }
+        allowedAtMs = nowMs;
     }
 
     private void handle(

@@ -110,7 +110,7 @@ final class StreamThread extends Worker {
         checkpoints = new Interval(app.time(), Settings.CHECKPOINT_MS);
         purges = new Interval(app.time(), app.settings().purgeIntervalMs());
         inputChecks = new Interval(app.time(), INPUT_CHECK_MS);
-        output = new Output(app, getName(), index, app.config().productionExceptionHandler());
+        output = new Output(app, getName(), index, app.config().productionExceptionHandler(), () -> group().maySend());
         meters = new ThreadMetrics(app, getName());
         restorer = new RestoreThread(app, state, getName());
         try {
@@ -320,7 +320,7 @@ final class StreamThread extends Worker {
     private void processAndCommit(List<ActiveTask> running) {
         long room = roomInTransactions(running);
         for (ActiveTask task : running) {
-            if (!app.mayProcess() || (room < 0 && !commit())) {
+            if (!app.mayProcess() || !group.mayProcess() || (room < 0 && !commit())) {
                 break;
             }
             room = room < 0 ? roomInTransactions(running) : room;
@@ -356,11 +356,11 @@ final class StreamThread extends Worker {
         }
     }
 
-    /** Returns false if a rebalance has postponed it. */
+    /** Returns false if a rebalance has postponed it, or if the group must first confirm that the thread still has its tasks. */
     private boolean commit() {
         long startMs = app.time().milliseconds();
         boolean progress = output.pending();
-        if (!tasks.commit()) {
+        if (!group.mayProcess() || !tasks.commit()) {
             return false;
         }
         meters.committed(since(startMs));

@@ -17,6 +17,16 @@ class LeaseTest {
     }
 
     @Test
+    void aLapseThatWasSeenOutlastsTheAnswersBeforeTheNextPoll() {
+        Lease lease = new Lease(Map.of("session.timeout.ms", 6000));
+        lease.polled(1000, 7);
+
+        assertThat(lease.valid(11_000, 0, 8)).isFalse();
+        lease.polled(11_050, 9);
+        assertThat(lease.valid(11_050, 0, 9)).isFalse();
+    }
+
+    @Test
     void afterAFreezeItTakesTwoAnswersToRenewALease() {
         Lease lease = new Lease(Map.of("session.timeout.ms", 6000));
         lease.polled(1000, 7);
