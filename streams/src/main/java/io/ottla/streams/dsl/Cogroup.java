@@ -72,7 +72,7 @@ final class Cogroup<K, A> implements CogroupedKStream<K, A> {
             int input = i;
             steps[i] = dsl.operator(
                     dsl.name(NamedView.of(named), "-cogroup-agg-" + i, "COGROUPKSTREAM-AGGREGATE"),
-                    context -> windowing.open(table.writer(context), fold, input),
+                    context -> windowing.open(table.writer(context), fold, input, table.step.suppressed),
                     steps[i]);
             table.materialize(steps[i++]);
         }

@@ -315,7 +315,7 @@ final class DslTable<K, V> extends KTableImpl<K, Object, V> {
         Suppress suppress = new Suppress(
                 buffer,
                 options.timeLimit() == null
-                        ? step.windowGraceMs()
+                        ? step.suppressWindows()
                         : options.timeLimit().toMillis(),
                 closing,
                 options.limits(),

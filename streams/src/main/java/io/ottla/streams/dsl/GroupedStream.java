@@ -64,7 +64,7 @@ final class GroupedStream<K, V> implements KGroupedStream<K, V> {
         DslTable<R, A> table = new DslTable<>(dsl, store, windowing);
         table.step = dsl.operator(
                 dsl.name(named, prefix),
-                context -> windowing.open(table.writer(context), fold, 0),
+                context -> windowing.open(table.writer(context), fold, 0, table.step.suppressed),
                 input(store.name()));
         table.step.graceMs = windowing.graceMs();
         table.materialize(table.step);

@@ -42,6 +42,8 @@ final class Step {
 
     @Nullable
     Long graceMs;
+    /** Whether a later step holds the updates of these windows back until they close. */
+    boolean suppressed;
 
     @Nullable
     Shuffle shuffle;
@@ -83,11 +85,13 @@ final class Step {
         return shuffle != null && shuffle.explicit() == null;
     }
 
-    long windowGraceMs() {
+    /** Marks the nearest windowed aggregations as suppressed, and returns their longest grace. */
+    long suppressWindows() {
+        suppressed = graceMs != null;
         return graceMs != null
                 ? graceMs
                 : parents.stream()
-                        .mapToLong(Step::windowGraceMs)
+                        .mapToLong(Step::suppressWindows)
                         .max()
                         .orElseThrow(
                                 () -> new TopologyException("untilWindowCloses needs a windowed aggregation upstream"));

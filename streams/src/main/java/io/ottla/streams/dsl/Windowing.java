@@ -81,8 +81,8 @@ record Windowing(@Nullable Object windows, EmitStrategy emit) {
                 : store.window(defaults, retention, size(), emit, sliding);
     }
 
-    Consumer<Record<Object, Object>> open(TableWriter out, Fold fold, int input) {
-        AggregateRole role = new AggregateRole(input, onClose(emit));
+    Consumer<Record<Object, Object>> open(TableWriter out, Fold fold, int input, boolean suppressed) {
+        AggregateRole role = new AggregateRole(input, onClose(emit), suppressed);
         if (windows instanceof SessionWindows session) {
             return new SessionAggregate(out, fold, role, session);
         }

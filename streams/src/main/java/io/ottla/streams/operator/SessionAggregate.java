@@ -22,13 +22,18 @@ import org.apache.kafka.streams.state.ValueAndTimestamp;
  */
 public final class SessionAggregate extends WindowAggregate {
     private final long gap;
+
+    /** Sessions that end before this time had their final result from a time that a restart has taken back. */
+    private final long finalBefore;
+
     private final SessionStore<Object, Object> sessions;
 
     /** Emits final results or updates, as its role says. */
     @SuppressWarnings("unchecked") // The DSL has built the store for this operator.
     public SessionAggregate(TableWriter out, Fold fold, AggregateRole role, SessionWindows windows) {
-        super(out, fold, role, windows.inactivityGap(), windows.gracePeriodMs() + windows.inactivityGap());
+        super(out, fold, role, 0, windows.gracePeriodMs() + windows.inactivityGap());
         gap = windows.inactivityGap();
+        finalBefore = role.finalResults() ? clock.fellBackTo() - windows.gracePeriodMs() - gap : -1;
         sessions = (SessionStore<Object, Object>) store;
     }
 
@@ -38,6 +43,7 @@ public final class SessionAggregate extends WindowAggregate {
         long end = start;
         Object sum = fold.initial();
         var near = byEnd(sessions.findSessions(record.key(), start - gap, start + gap));
+        near.removeIf(row -> row.key.window().end() < finalBefore);
         for (var row : near) {
             if (!out.context.task().keepsUncommittedWrites() || !isMerged(row.key.window(), near)) {
                 sum = Objects.requireNonNull(fold.merger()).apply(record.key(), sum, out.format.valueOf(row.value));

@@ -15,6 +15,7 @@ final class StoreClock {
         time = context.task().times().of(input, windows);
         hold = ExpiryHold.on(store);
         hold.resumeAt(time.ms());
+        hold.keepForFallback(time::keptAt);
         context.closers().add(hold::stop);
         keepForReplay(store);
         context.task().afterCommit().add(() -> keepForReplay(store));
@@ -33,6 +34,11 @@ final class StoreClock {
                 new StoreClock(context, store, 0, new OperatorTimes.Windows(store.name(), retentionMs, 0, false));
         clock.hold.joinFrom(clock.time.ms());
         return clock;
+    }
+
+    /** The time with which the operator starts if the committed one was ahead of the wall clock, or else -1. Ask at the start. */
+    long fellBackTo() {
+        return context.task().times().fellBack() ? time.ms() : -1;
     }
 
     /** Call before a record is written. Returns the stream time. */

@@ -34,7 +34,7 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
     final StateStore store;
     private final long delay;
     private final @Nullable Finals finals;
-    private final StoreClock clock;
+    final StoreClock clock;
     private final ExpiryHold hold;
     private long streamTime = -1;
 
@@ -45,7 +45,10 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
         this.delay = delay;
         store = Objects.requireNonNull(out.store);
         clock = new StoreClock(
-                out.context, store, role.input(), new OperatorTimes.Windows(store.name(), reach, delay, true));
+                out.context,
+                store,
+                role.input(),
+                new OperatorTimes.Windows(store.name(), reach, delay, role.finalResults()));
         hold = out.hold;
         finals = role.onClose() ? new Finals() : null;
         if (!role.onClose()) {

@@ -1,5 +1,8 @@
 package io.ottla.streams.store;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
@@ -33,6 +36,7 @@ public final class ExpiryHold {
 
     private boolean begun;
     private long undeletedFrom = NOTHING;
+    private final List<Supplier<OptionalLong>> fallbacks = new ArrayList<>();
 
     /** The hold on a store. For a store from a custom builder it has no effect. */
     public static ExpiryHold on(@Nullable StateStore store) {
@@ -49,6 +53,7 @@ public final class ExpiryHold {
         keptFrom = NOTHING;
         operatorTime = NOTHING;
         undeletedFrom = NOTHING;
+        fallbacks.clear();
         aggregated = -1;
         replayedUntil = Long.MIN_VALUE;
         begun = false;
@@ -56,7 +61,7 @@ public final class ExpiryHold {
 
     /** Ends the aggregations. What a replay needs stays, because closing the store flushes its cache. */
     public void stop() {
-        long needed = undeletedFrom;
+        long needed = undeletedFrom();
         release();
         undeletedFrom = needed;
     }
@@ -121,6 +126,11 @@ public final class ExpiryHold {
         undeletedFrom = aggregated < 0 ? NOTHING : oldestAt(aggregated);
     }
 
+    /** Deletes no window that the store had at the time to which an operator would fall back at a restart. */
+    public void keepForFallback(Supplier<OptionalLong> time) {
+        fallbacks.add(time);
+    }
+
     /** Sets the aggregation's stream time. After a kill the store can be ahead of it, and must still show the open windows. */
     public void observe(long streamTime) {
         operatorTime = streamTime;
@@ -154,7 +164,12 @@ public final class ExpiryHold {
     }
 
     long undeletedFrom() {
-        return undeletedFrom;
+        long from = undeletedFrom;
+        for (Supplier<OptionalLong> fallback : fallbacks) {
+            OptionalLong time = fallback.get();
+            from = time.isPresent() ? Math.min(from, oldestAt(time.getAsLong())) : from;
+        }
+        return from;
     }
 
     boolean isRevealed() {

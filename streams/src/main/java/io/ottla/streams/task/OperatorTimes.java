@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ public final class OperatorTimes {
     /** By so much the clocks of producers may be ahead. */
     private static final long SKEW_MS = 60_000;
 
+    /** A stream that has advanced so far while it was ahead is no mistake, and its store must not grow without end. */
+    private static final long MAX_KEPT_MS = 3_600_000;
+
     /** More would take too much of the 4 KiB that brokers allow for an offset's metadata by default. */
     private static final int MAX_ENTRIES = 48;
 
@@ -41,6 +45,9 @@ public final class OperatorTimes {
         /** The largest timestamp that was not ahead. Of a stream that has always been ahead, it is the time before the last advance. */
         private long believed = -1;
 
+        /** The first timestamp that was ahead since the stream time was last believed. */
+        private long firstAhead = -1;
+
         /** Null until an operator asks for this time. */
         private @Nullable Windows windows;
 
@@ -49,8 +56,14 @@ public final class OperatorTimes {
             return ms;
         }
 
+        /** The time whose windows the store must keep, because a restart may fall back to it. Empty unless the stream time is ahead. */
+        public OptionalLong keptAt() {
+            return believed < ms && ms - firstAhead < MAX_KEPT_MS ? OptionalLong.of(believed) : OptionalLong.empty();
+        }
+
         /** Takes a record's timestamp, and returns the stream time. */
         public long advance(long timestamp, long nowMs) {
+            firstAhead = believed == ms ? timestamp : firstAhead;
             if (!isAhead(timestamp, nowMs)) {
                 believed = timestamp > believed && closing(timestamp) > ms ? timestamp : believed;
             } else if (timestamp > ms && (believed < 0 || isAhead(believed, nowMs))) {
@@ -86,7 +99,7 @@ public final class OperatorTimes {
     /**
      * The windows of an operator. The progress has the close time of its last search for final results under the store's name.
      *
-     * @param reachMs how far a window goes on behind a record: its size, or the gap of sessions
+     * @param reachMs how far a window goes on behind a record: its size, or 0 for a session
      * @param delayMs by how much the close time trails the stream time
      * @param finalResults whether a window that has had its result must get no other
      */
@@ -94,6 +107,12 @@ public final class OperatorTimes {
 
     private final Map<String, Time> times = new TreeMap<>();
     private boolean rewound;
+    private boolean fellBack;
+
+    /** Whether the times come from fallbacks. */
+    public boolean fellBack() {
+        return fellBack;
+    }
 
     /** The time of one input of a store. Only a cogroup has more than one. The names of nodes do not count, because versions shift them. */
     public Time of(int input, Windows windows) {
@@ -129,7 +148,7 @@ public final class OperatorTimes {
         long partitionTime = OffsetMetadata.decode(metadata, own);
         boolean fallsBack = isAhead(own.getOrDefault(AHEAD, -1L), nowMs);
         own.forEach((name, value) -> {
-            if (!name.equals(AHEAD) && !name.startsWith(FALLBACK)) {
+            if ((fallsBack || !name.equals(AHEAD)) && !name.startsWith(FALLBACK)) {
                 progress.merge(name, fallsBack ? own.getOrDefault(FALLBACK + name, value) : value, Math::max);
             }
         });
@@ -147,6 +166,7 @@ public final class OperatorTimes {
     void takeFrom(Map<String, Long> progress, long committedOffset) {
         rewound |= committedOffset < progress.getOrDefault(OFFSET, 0L);
         progress.remove(OFFSET);
+        fellBack |= progress.remove(AHEAD) != null;
         progress.forEach((name, ms) -> {
             if (name.startsWith(PREFIX)) {
                 Time time = named(name);
@@ -175,5 +195,6 @@ public final class OperatorTimes {
     void clear() {
         times.clear();
         rewound = false;
+        fellBack = false;
     }
 }
