@@ -16,6 +16,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.streams.errors.StreamsException;
@@ -75,6 +76,13 @@ public record Brokers(Admin admin, String applicationId) {
         describe(topics, new DescribeTopicsOptions())
                 .forEach((name, topic) -> counts.put(name, topic.partitions().size()));
         return counts;
+    }
+
+    /** The ids of described topics. It is zero where the brokers have none. */
+    public static Map<String, Uuid> ids(Map<String, TopicDescription> topics) {
+        Map<String, Uuid> ids = new HashMap<>();
+        topics.forEach((name, topic) -> ids.put(name, Objects.requireNonNullElse(topic.topicId(), Uuid.ZERO_UUID)));
+        return ids;
     }
 
     /** Waits for an answer, and throws the client's own exception if there is one. */

@@ -66,6 +66,36 @@ class SavedPositionsTest {
         return builder.build();
     }
 
+    /** Another instance has written the new changelog beyond the saved position. A thread that fails in a record writes no checkpoint. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTaskDoesNotTrustItsFilesAfterAReset(boolean failed) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in")
+                .peek((key, _) -> assertThat(key).isEqualTo("old"))
+                .groupByKey()
+                .count(Materialized.as("counts"));
+        machine.start(builder.build());
+        machine.process("in", "old", "v");
+        if (failed) {
+            machine.process("in", "fails", "v");
+        }
+        machine.stop();
+        machine.cluster.log.create("in", 1);
+        machine.cluster.log.create(SimulatedApplication.ID + "-counts-changelog", 1);
+        machine.cluster.log.commits.clear();
+        machine.settings.put("state.dir", folder.resolve("other").toString());
+        machine.start(counts());
+        machine.process("in", "a", "v");
+        machine.process("in", "b", "v");
+        machine.stop();
+
+        machine.settings.put("state.dir", folder.toString());
+        machine.start(counts());
+
+        assertThat(machine.rows("counts")).isEqualTo(Map.of("a", 1L, "b", 1L));
+    }
+
     @Test
     void aRenamedGlobalTableHasAllRowsAndSoHasItsRollback() {
         machine.write("in", "tea", "3");

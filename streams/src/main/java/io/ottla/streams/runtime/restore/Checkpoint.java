@@ -39,10 +39,13 @@ public record Checkpoint(Path folder) {
     /** The store that a topic fills. The id of the topic is zero where it is not known. */
     record Target(String store, Uuid topicId) {
         boolean matches(Target other) {
-            return store.equals(other.store)
-                    && (topicId.equals(other.topicId)
-                            || topicId.equals(Uuid.ZERO_UUID)
-                            || other.topicId.equals(Uuid.ZERO_UUID));
+            return store.equals(other.store) && sameTopic(other);
+        }
+
+        boolean sameTopic(Target other) {
+            return topicId.equals(other.topicId)
+                    || topicId.equals(Uuid.ZERO_UUID)
+                    || other.topicId.equals(Uuid.ZERO_UUID);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.processor.RecordContext;
 import org.apache.kafka.streams.processor.StateStore;
@@ -67,8 +68,14 @@ public final class LocalTask implements TaskHost {
     private boolean sending;
     private boolean loggedSinceCommit;
 
-    /** It is closed at first. */
-    public LocalTask(Instance app, LocalState state, TaskId id, TaskOutput output, CacheBudget budget) {
+    /** It is closed at first. The ids are of those changelogs whose id is known. */
+    public LocalTask(
+            Instance app,
+            LocalState state,
+            TaskId id,
+            TaskOutput output,
+            CacheBudget budget,
+            Map<String, Uuid> topicIds) {
         this.app = app;
         this.state = state;
         this.id = id;
@@ -79,7 +86,7 @@ public final class LocalTask implements TaskHost {
                 .collect(Collectors.toUnmodifiableMap(
                         logged -> new TopicPartition(logged.getValue(), id.partition()), Map.Entry::getKey));
         written = Set.copyOf(app.ownChangelogs(id));
-        files = new TaskFiles(app, state.directory(), id.toString(), part, Map.of());
+        files = new TaskFiles(app, state.directory(), id.toString(), part, topicIds);
     }
 
     /** The sub-topology's number and the partition. */
@@ -116,6 +123,10 @@ public final class LocalTask implements TaskHost {
     public void open() {
         files.open(this::openStores, this::close);
         positions.putAll(files.savedPositions(core(), changelogs));
+        if (keepsUncommittedWrites() && !files.checkpoint().exists()) {
+            // These files outlast a crash, and only a checkpoint tells which topics have filled them.
+            files.save(core(), changelogs, positions);
+        }
         phase = Phase.STANDBY;
     }
 
@@ -154,6 +165,7 @@ public final class LocalTask implements TaskHost {
         }
         Long before = positions.put(partition, offset + 1);
         if (before != null && offset < before) {
+            files.forgetId(partition.topic());
             LOG.warn(
                     "Changelog {} has lost records: it goes on at offset {} instead of {}. Only the files of task {} still have that state",
                     partition,

@@ -84,7 +84,8 @@ public final class StateDirectory implements AutoCloseable {
         return processId;
     }
 
-    boolean persistent() {
+    /** Whether the instance has a store with files. */
+    public boolean persistent() {
         return persistent;
     }
 

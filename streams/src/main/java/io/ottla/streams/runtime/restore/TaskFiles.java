@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.streams.errors.ProcessorStateException;
@@ -42,7 +43,7 @@ final class TaskFiles {
     private final Checkpoint checkpoint;
 
     /** By topic. */
-    private final Map<String, Checkpoint.Target> targets = new HashMap<>();
+    private final Map<String, Checkpoint.Target> targets = new ConcurrentHashMap<>();
 
     /** The files as the stores found them. Open stores go on without deleted files, so a checkpoint must still require these. */
     private final Set<String> opened = new HashSet<>();
@@ -62,6 +63,11 @@ final class TaskFiles {
 
     Checkpoint checkpoint() {
         return checkpoint;
+    }
+
+    /** The task goes on in a topic that may have been created again. Any thread may call. */
+    void forgetId(String topic) {
+        targets.computeIfPresent(topic, (_, target) -> new Checkpoint.Target(target.store(), Uuid.ZERO_UUID));
     }
 
     /** Creates the folder, unless the instance has no persistent store. */
@@ -165,6 +171,10 @@ final class TaskFiles {
         if (checkpoint.read().isEmpty() && (settings.exactlyOnce() || part.global() || checkpoint.exists())) {
             wipe();
         } else if (directory.libraryRanSince(folder) || hasOtherTargets() || mayLackDeletions()) {
+            if (!part.global() && hasOtherTopicIds()) {
+                // The changelog was reset or was lost. Nobody here knows which.
+                keepAside(app.time().milliseconds());
+            }
             // While Kafka's library ran, the changelogs may have been reset or have lost deletions to compaction.
             wipeLoggedStores();
         }
@@ -181,6 +191,11 @@ final class TaskFiles {
                 folder,
                 name));
         return topic.isPresent();
+    }
+
+    private boolean hasOtherTopicIds() {
+        return checkpoint.content().orElse(Checkpoint.Content.EMPTY).targets().entrySet().stream()
+                .anyMatch(saved -> !saved.getValue().sameTopic(targets.getOrDefault(saved.getKey(), saved.getValue())));
     }
 
     private boolean hasOtherTarget(String topic, Checkpoint.@Nullable Target before) {

@@ -168,13 +168,10 @@ final class GlobalThread extends Worker {
     private Map<String, Uuid> findTopicIds() {
         Set<String> topics = Set.copyOf(
                 Objects.requireNonNull(app.plan().global()).changelogs().values());
-        Map<String, Uuid> ids = new HashMap<>();
-        TopicLookup.untilFound(
-                        app.time(),
-                        () -> retrying(() -> app.brokers().describe(topics, new DescribeTopicsOptions())),
-                        found -> stopping || found.size() == topics.size())
-                .forEach((name, topic) -> ids.put(name, Objects.requireNonNullElse(topic.topicId(), Uuid.ZERO_UUID)));
-        return ids;
+        return Brokers.ids(TopicLookup.untilFound(
+                app.time(),
+                () -> retrying(() -> app.brokers().describe(topics, new DescribeTopicsOptions())),
+                found -> stopping || found.size() == topics.size()));
     }
 
     private void advance() {

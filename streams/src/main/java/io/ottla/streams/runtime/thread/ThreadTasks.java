@@ -1,8 +1,10 @@
 package io.ottla.streams.runtime.thread;
 
 import io.ottla.streams.assignment.StickyAssignment;
+import io.ottla.streams.runtime.Brokers;
 import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.TaskMap;
+import io.ottla.streams.runtime.TopicLookup;
 import io.ottla.streams.runtime.group.MemberTasks;
 import io.ottla.streams.runtime.group.Membership;
 import io.ottla.streams.runtime.restore.LocalState;
@@ -20,9 +22,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.errors.TaskMigratedException;
 import org.apache.kafka.streams.processor.StandbyUpdateListener.SuspendReason;
@@ -111,13 +115,14 @@ final class ThreadTasks implements MemberTasks {
 
     /** Opens, promotes and starts tasks as far as possible. Returns whether all active tasks run. */
     boolean advance(StickyAssignment.Share share, TaskMap taskMap) {
+        openFree(share);
         share.standby().stream()
-                .flatMap(this::acquire)
+                .flatMap(this::opened)
                 .filter(task -> !task.changelogs().isEmpty() && !restorer.holds(task))
                 .forEach(restorer::follow);
         List<LocalTask> promoted = share.active().stream()
                 .filter(id -> !active.containsKey(id))
-                .flatMap(this::acquire)
+                .flatMap(this::opened)
                 .toList();
         // A standby that read on could pass the changelog ends that are looked up next, and seem corrupt.
         restorer.takeBack(promoted, SuspendReason.PROMOTED);
@@ -136,16 +141,36 @@ final class ThreadTasks implements MemberTasks {
         return running().size() == share.active().size();
     }
 
-    /** The open task. None while another thread of the instance has it. */
-    private Stream<LocalTask> acquire(TaskId id) {
-        if (!state.isLocked(id)) {
-            LocalTask task = new LocalTask(app, state, id, output, budget);
+    /** Opens the tasks that no thread of the instance has. */
+    private void openFree(StickyAssignment.Share share) {
+        List<TaskId> free = Stream.concat(share.standby().stream(), share.active().stream())
+                .filter(id -> !state.isLocked(id))
+                .toList();
+        Map<String, Uuid> topicIds = free.isEmpty() ? Map.of() : changelogIds(free);
+        for (TaskId id : free) {
+            LocalTask task = new LocalTask(app, state, id, output, budget, topicIds);
             if (state.lock(task)) {
                 open.put(id, task);
                 task.open();
                 meters.taskCreated();
             }
         }
+    }
+
+    /** They tell a changelog from an earlier one of its name, which matters only to files. Blocks. */
+    private Map<String, Uuid> changelogIds(List<TaskId> tasks) {
+        Set<String> topics = tasks.stream()
+                .filter(_ -> state.directory().persistent())
+                .flatMap(id -> app.part(id).changelogs().values().stream())
+                .collect(Collectors.toSet());
+        return Brokers.ids(TopicLookup.untilFound(
+                app.time(),
+                () -> app.brokers().describe(topics, new DescribeTopicsOptions()),
+                found -> found.size() == topics.size()));
+    }
+
+    /** The open task. None while another thread of the instance has it. */
+    private Stream<LocalTask> opened(TaskId id) {
         return Stream.ofNullable(open.get(id));
     }
 
