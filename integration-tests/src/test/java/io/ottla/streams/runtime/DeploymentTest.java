@@ -3,6 +3,7 @@ package io.ottla.streams.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.streams.task.OffsetMetadata;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -21,6 +23,7 @@ import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Repartitioned;
+import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
 import org.junit.jupiter.api.Tag;
@@ -303,5 +306,27 @@ class DeploymentTest extends OnCluster {
         settings.put("state.dir", folder.resolve("empty").toString());
         start(optimized());
         assertThat(failure.get()).hasMessageContaining("Set topology.layout on all instances");
+    }
+
+    @Test
+    void aVersionWithALongerGraceRaisesTheRetentionOfItsChangelog() {
+        var changelog = new ConfigResource(ConfigResource.Type.TOPIC, id + "-store-changelog");
+        for (Duration grace : List.of(Duration.ofSeconds(5), Duration.ofDays(7))) {
+            StreamsBuilder builder = new StreamsBuilder();
+            builder.stream(id)
+                    .groupByKey()
+                    .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), grace))
+                    .count(Materialized.as("store"));
+            settings.put("state.dir", folder.resolve("" + grace).toString());
+            KafkaStreams streams = start(builder);
+            await(() -> streams.state() == KafkaStreams.State.RUNNING);
+
+            String needed = "" + grace.plusMinutes(1).plusDays(1).toMillis();
+            await(() -> Brokers.await(admin.describeConfigs(List.of(changelog)).all())
+                    .get(changelog)
+                    .get("retention.ms")
+                    .value()
+                    .equals(needed));
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.streams.simulation;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,8 +11,15 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
+import org.apache.kafka.clients.admin.AlterConfigsResult;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.DescribeConfigsResult;
 import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeConsumerGroupsResult;
 import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
@@ -39,7 +47,9 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
@@ -107,9 +117,40 @@ record SimulatedAdmin(SimulatedLog log) {
                                 topic -> answer(() -> {
                                     if (!options.shouldValidateOnly()) {
                                         log.create(topic.name(), topic.numPartitions());
+                                        log.configs.put(topic.name(), new HashMap<>(topic.configs()));
                                     }
                                     return topic;
                                 }))));
+    }
+
+    public DescribeConfigsResult describeConfigs(Collection<ConfigResource> topics, DescribeConfigsOptions options) {
+        return result(DescribeConfigsResult.class, each(topics, topic -> answer(() -> config(topic.name()))));
+    }
+
+    private Config config(String topic) {
+        Map<String, String> settings =
+                new HashMap<>(Map.of("cleanup.policy", "delete", "delete.retention.ms", "86400000"));
+        settings.putAll(log.configs.getOrDefault(topic, Map.of()));
+        return new Config(settings.entrySet().stream()
+                .map(setting -> new ConfigEntry(setting.getKey(), setting.getValue()))
+                .toList());
+    }
+
+    public AlterConfigsResult incrementalAlterConfigs(
+            Map<ConfigResource, Collection<AlterConfigOp>> changes, AlterConfigsOptions options) {
+        return result(
+                AlterConfigsResult.class,
+                each(changes.keySet(), topic -> answer(() -> alter(topic.name(), changes.get(topic)))));
+    }
+
+    private @Nullable Void alter(String topic, Collection<AlterConfigOp> changes) {
+        if (!log.mayAlter) {
+            throw new TopicAuthorizationException(Set.of(topic));
+        }
+        changes.forEach(change -> log.configs
+                .get(topic)
+                .put(change.configEntry().name(), change.configEntry().value()));
+        return null;
     }
 
     public ListOffsetsResult listOffsets(Map<TopicPartition, OffsetSpec> wanted, ListOffsetsOptions options) {

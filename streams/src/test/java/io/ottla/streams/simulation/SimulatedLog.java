@@ -71,6 +71,12 @@ final class SimulatedLog {
     final Map<String, Uuid> topicIds = new HashMap<>();
     final Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>();
 
+    /** The settings of the topics that a client has created. */
+    final Map<String, Map<String, String>> configs = new HashMap<>();
+
+    /** Whether clients have the right to change them. */
+    boolean mayAlter = true;
+
     /** The producer that has each transactional id. */
     final Map<String, SimulatedProducer> producers = new HashMap<>();
 

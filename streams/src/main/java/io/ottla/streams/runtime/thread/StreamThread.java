@@ -273,6 +273,7 @@ final class StreamThread extends Worker {
         }
         if (answer != null) {
             supervisor.earlierRuns().findPlacement();
+            supervisor.retention().raiseOnce();
             enter(
                     tasks.advance(answer.share(), answer.taskMap()) && answer.settled()
                             ? Phase.RUNNING

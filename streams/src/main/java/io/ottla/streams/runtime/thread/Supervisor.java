@@ -13,6 +13,7 @@ import io.ottla.streams.runtime.group.Membership;
 import io.ottla.streams.runtime.group.ProtocolChoice;
 import io.ottla.streams.runtime.restore.LocalState;
 import io.ottla.streams.runtime.restore.StateDirectory;
+import io.ottla.streams.runtime.topics.ChangelogRetention;
 import io.ottla.streams.task.Placement;
 import io.ottla.streams.topology.NodeSpec;
 import io.ottla.streams.topology.ProcessorSpec;
@@ -50,6 +51,7 @@ public final class Supervisor {
     private final Instance app;
     private final LocalState localState;
     private final EarlierRuns earlierRuns;
+    private final ChangelogRetention retention;
     private final Lifecycle lifecycle;
     private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
     private final AtomicInteger failures = new AtomicInteger();
@@ -66,6 +68,7 @@ public final class Supervisor {
         this.app = app;
         this.localState = localState;
         this.earlierRuns = earlierRuns;
+        retention = new ChangelogRetention(app);
         lifecycle = new Lifecycle(listener);
     }
 
@@ -170,6 +173,10 @@ public final class Supervisor {
 
     EarlierRuns earlierRuns() {
         return earlierRuns;
+    }
+
+    ChangelogRetention retention() {
+        return retention;
     }
 
     List<StreamThread> threads() {
