@@ -21,10 +21,12 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -37,6 +39,7 @@ import org.apache.kafka.streams.errors.ProductionExceptionHandler;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.KStream;
+import org.apache.kafka.streams.kstream.TimeWindows;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -265,5 +268,38 @@ class InputsTest extends OnCluster {
         }
         assertThat(values.size()).isEqualTo(19_980);
         assertThat(last.values()).allMatch(value -> value >= 17_000);
+    }
+
+    /** A fetch delivers one partition after another, and each thread has its own producer. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aBacklogThatIsRegroupedBeforeAWindowCountsInFull(int threads) {
+        String input = id + "-hour";
+        Brokers.await(
+                admin.createTopics(List.of(new NewTopic(input, 4, (short) 1))).all());
+        long startMs = System.currentTimeMillis() - Duration.ofHours(2).toMillis();
+        int records = 72_000;
+        try (var producer = new KafkaProducer<>(connection(), new StringSerializer(), new StringSerializer())) {
+            for (int i = 0; i < records; i++) {
+                producer.send(new ProducerRecord<>(input, i % 4, startMs + i * 50L, "k", "g" + i % 7));
+            }
+        }
+        AtomicInteger arrived = new AtomicInteger();
+        AtomicInteger counted = new AtomicInteger();
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream(input)
+                .selectKey((_, group) -> group)
+                .repartition()
+                .peek((_, _) -> arrived.incrementAndGet())
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), Duration.ofMinutes(1)))
+                .aggregate(() -> "", (_, _, _) -> "" + counted.incrementAndGet());
+        settings.put("num.stream.threads", threads);
+
+        KafkaStreams streams = start(builder);
+        await(() -> arrived.get() == records);
+        streams.close();
+
+        assertThat(counted).hasValue(records);
     }
 }

@@ -6,6 +6,7 @@ import io.ottla.streams.operator.Operator;
 import io.ottla.streams.operator.SelfJoin;
 import io.ottla.streams.operator.StreamJoin;
 import io.ottla.streams.store.DslDefaults;
+import io.ottla.streams.store.TypedStoreBuilder;
 import io.ottla.streams.topology.Graph;
 import java.time.Duration;
 import java.util.HashMap;
@@ -166,8 +167,10 @@ final class WindowedJoin {
                 name,
                 defaults -> logged(
                         NO_COMPACTION,
-                        StreamJoin.store(
-                                given == null ? supplier(name, defaults) : given, options.keySerde(), values)));
+                        TypedStoreBuilder.withGrace(
+                                StreamJoin.store(
+                                        given == null ? supplier(name, defaults) : given, options.keySerde(), values),
+                                windows.gracePeriodMs())));
         return name;
     }
 

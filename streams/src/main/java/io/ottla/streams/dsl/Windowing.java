@@ -7,6 +7,7 @@ import io.ottla.streams.operator.SlidingAggregate;
 import io.ottla.streams.operator.TableOperators;
 import io.ottla.streams.operator.TableWriter;
 import io.ottla.streams.operator.TimeAggregate;
+import io.ottla.streams.store.TypedStoreBuilder;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -74,11 +75,13 @@ record Windowing(@Nullable Object windows, EmitStrategy emit) {
         }
         boolean session = windows instanceof SessionWindows;
         boolean sliding = windows instanceof SlidingWindows;
-        Duration retention =
-                store.retention(Objects.requireNonNull(graceMs()) + (session ? 0 : size() * (sliding ? 2 : 1)));
-        return defaults -> session
-                ? store.session(defaults, retention, emit)
-                : store.window(defaults, retention, size(), emit, sliding);
+        long grace = Objects.requireNonNull(graceMs());
+        Duration retention = store.retention(grace + (session ? 0 : size() * (sliding ? 2 : 1)));
+        return defaults -> TypedStoreBuilder.withGrace(
+                session
+                        ? store.session(defaults, retention, emit)
+                        : store.window(defaults, retention, size(), emit, sliding),
+                grace);
     }
 
     Consumer<Record<Object, Object>> open(TableWriter out, Fold fold, int input, boolean suppressed) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.streams.kstream.internals.WindowedSerializer;
@@ -36,6 +37,7 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
     private boolean caching;
     private StoreOptions.Stamp stamp = StoreOptions.Stamp.OF_VALUE;
     private boolean logging = true;
+    private long graceMs;
     private final StoreSupplier<?> supplier;
     private final @Nullable Serde<?> keys;
     private final @Nullable Serde<?> values;
@@ -187,6 +189,21 @@ public class TypedStoreBuilder<T extends StateStore> implements StoreBuilder<T> 
     public static StoreBuilder<?> loggingHeaders(StoreBuilder<?> builtIn) {
         ((TypedStoreBuilder<?>) builtIn).stamp = StoreOptions.Stamp.RECORD_HEADERS;
         return builtIn;
+    }
+
+    /** Notes by how many milliseconds a record may be late for the windows of a built-in store. */
+    public static StoreBuilder<?> withGrace(StoreBuilder<?> builtIn, long graceMs) {
+        ((TypedStoreBuilder<?>) builtIn).graceMs = graceMs;
+        return builtIn;
+    }
+
+    /** That grace, or 0 if none is noted. Empty unless the store is a built-in one with windows or sessions. */
+    public static OptionalLong graceMs(StoreBuilder<?> builder) {
+        return builder instanceof TypedStoreBuilder<?> typed
+                        && (typed.supplier instanceof WindowBytesStoreSupplier
+                                || typed.supplier instanceof SessionBytesStoreSupplier)
+                ? OptionalLong.of(typed.graceMs)
+                : OptionalLong.empty();
     }
 
     /** Makes the changelog records of a built-in store carry the time at which they are sent. */

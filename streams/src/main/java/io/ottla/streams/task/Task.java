@@ -196,6 +196,11 @@ public final class Task {
         return byTime.size();
     }
 
+    /** The timestamp of the record that {@link #process} takes next. Call it only while an input is ready. */
+    public long nextTime() {
+        return byTime.element().headTime();
+    }
+
     /** How many records of an input wait. */
     public int buffered(TopicPartition partition) {
         InputQueue input = inputs.get(partition);

@@ -44,11 +44,17 @@ final class OneMachine implements AutoCloseable {
 
     /** Stops the running topology first. */
     void start(Topology topology) {
+        SimulatedProcess process = launch(topology);
+        cluster.runUntil("it runs", () -> process.engine.state() == KafkaStreams.State.RUNNING);
+    }
+
+    /** The same, but no thread takes a step yet. */
+    SimulatedProcess launch(Topology topology) {
         stop();
         var process = new SimulatedProcess(cluster, SimulatedApplication.Version.FIRST, settings, topology);
         cluster.processes.add(process);
         process.start();
-        cluster.runUntil("it runs", () -> process.engine.state() == KafkaStreams.State.RUNNING);
+        return process;
     }
 
     void stop() {

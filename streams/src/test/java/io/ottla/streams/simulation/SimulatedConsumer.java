@@ -122,7 +122,8 @@ class SimulatedConsumer {
         Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
         for (TopicPartition partition : assigned) {
             Long from = positions.get(partition);
-            if (!log.absent && from != null && !paused.contains(partition) && from < log.end(partition)) {
+            boolean answers = !log.absent && !log.offline.contains(partition);
+            if (answers && from != null && !paused.contains(partition) && from < log.end(partition)) {
                 SimulatedLog.Fetch fetch = log.fetch(partition, from, 1 + random.nextInt(40));
                 positions.put(partition, fetch.next());
                 next.put(partition, new OffsetAndMetadata(fetch.next()));

@@ -83,6 +83,9 @@ final class SimulatedLog {
     /** Whether no broker answers. */
     boolean absent;
 
+    /** The partitions that no consumer can fetch. */
+    final Set<TopicPartition> offline = new HashSet<>();
+
     private long createdTopics;
 
     SimulatedLog(Time time) {

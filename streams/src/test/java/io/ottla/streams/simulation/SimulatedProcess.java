@@ -140,6 +140,13 @@ final class SimulatedProcess implements Scheduler {
         }
     }
 
+    /** Only the thread whose name has this ending takes a step. */
+    void step(String name) {
+        List.copyOf(workers).stream()
+                .filter(worker -> worker.getName().endsWith(name))
+                .forEach(this::step);
+    }
+
     /** Most threads take a step, in any order. */
     void round() {
         heartbeats += isAwake() && !cluster.log.absent ? 1 : 0;

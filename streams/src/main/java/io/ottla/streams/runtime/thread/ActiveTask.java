@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
@@ -57,8 +58,14 @@ final class ActiveTask implements TaskMetadata {
     /** Whether a processor has been called since the last commit. */
     private boolean ran;
 
-    /** How many empty inputs this batch has stopped waiting for. Buffers only shrink during a batch. */
+    /** How many empty inputs the task has stopped waiting for since the last poll. Buffers only shrink until the next. */
     private int idledInputs;
+
+    /** The timestamp of the last record that was processed, or -1. */
+    private long lastTime = -1;
+
+    /** Since when an empty input has had lag, or the task has been starting. */
+    private long awaitsSinceMs = NEVER;
 
     private volatile long idleSinceMs = NEVER;
     private volatile long busySinceMs = NEVER;
@@ -161,12 +168,14 @@ final class ActiveTask implements TaskMetadata {
     }
 
     void add(ConsumerRecords<byte[], byte[]> records) {
+        idledInputs = 0;
         for (TopicPartition input : inputs) {
             var batch = records.records(input);
             if (!batch.isEmpty()) {
                 local.core().add(input, batch);
                 offsets.received(input, batch.get(batch.size() - 1));
                 idling.received(input);
+                awaitsSinceMs = NEVER;
                 touched.add(input);
                 changed = true;
             }
@@ -195,20 +204,59 @@ final class ActiveTask implements TaskMetadata {
         local.core().meters().buffered.set(total);
     }
 
-    /** Processes buffered records until the deadline, or until its uncommitted writes exceed these bytes. Returns their number. */
-    int process(long nowMs, long deadlineMs, long maxUncommittedBytes) {
+    /** The timestamp of the next record, if the task may process one now. */
+    OptionalLong nextTime() {
+        if (running() && mayProcess()) {
+            return OptionalLong.of(local.core().nextTime());
+        }
+        noteIdle(app.time().milliseconds());
+        return OptionalLong.empty();
+    }
+
+    /**
+     * The time of the last record, if that is before the present and the task waits for more that the brokers have. Otherwise, or when
+     * the patience of the others has ended, {@link Backlogs#NONE}.
+     */
+    long awaitedTime(long present) {
+        long nowMs = app.time().milliseconds();
+        if (lastTime >= present
+                || (awaitsSinceMs != NEVER && Math.abs(nowMs - awaitsSinceMs) >= Backlogs.PATIENCE_MS)) {
+            return Backlogs.NONE;
+        }
+        boolean awaits = needsOffsets()
+                || inputs.stream()
+                        .anyMatch(input -> !hasBuffered(input)
+                                && consumer.currentLag(input).orElse(1) > 0);
+        if (!awaits) {
+            awaitsSinceMs = NEVER;
+            return Backlogs.NONE;
+        }
+        awaitsSinceMs = awaitsSinceMs == NEVER ? nowMs : awaitsSinceMs;
+        return lastTime;
+    }
+
+    /**
+     * Processes buffered records up to this record time. It stops at the deadline, or when its uncommitted writes have grown by more
+     * than the room, in bytes. Returns their number.
+     */
+    int process(long deadlineMs, long room, long untilTime) {
         Task core = local.core();
+        long nowMs = app.time().milliseconds();
+        long bytesBefore = uncommittedBytes();
         int count = 0;
-        idledInputs = 0;
         busySinceMs = nowMs;
         try {
-            while (mayProcess()) {
+            while (mayProcess() && core.nextTime() <= untilTime) {
+                if (idledInputs > 0) {
+                    core.meters().enforced.record();
+                }
                 ran = true;
+                lastTime = core.nextTime();
                 core.process();
                 count++;
                 core.punctuateStreamTime();
                 if (core.commitRequested()
-                        || uncommittedBytes() > maxUncommittedBytes
+                        || uncommittedBytes() - bytesBefore > room
                         || app.time().milliseconds() >= deadlineMs) {
                     break;
                 }
@@ -218,10 +266,17 @@ final class ActiveTask implements TaskMetadata {
         }
         if (count > 0) {
             idleSinceMs = NEVER;
-        } else if (idleSinceMs == NEVER) {
-            idleSinceMs = nowMs;
+            core.meters().busy.record((double) (app.time().milliseconds() - nowMs));
+        } else {
+            noteIdle(nowMs);
         }
         return count;
+    }
+
+    private void noteIdle(long nowMs) {
+        if (idleSinceMs == NEVER && running()) {
+            idleSinceMs = nowMs;
+        }
     }
 
     long uncommittedBytes() {
@@ -242,7 +297,6 @@ final class ActiveTask implements TaskMetadata {
             return false;
         }
         idledInputs = empty;
-        local.core().meters().enforced.record();
         return true;
     }
 

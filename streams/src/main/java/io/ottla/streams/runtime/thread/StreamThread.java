@@ -51,9 +51,6 @@ final class StreamThread extends Worker {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamThread.class);
 
-    /** How long a task processes before the next has its turn. */
-    private static final long SLICE_MS = 20;
-
     /** The longest poll while a task is about to start. */
     private static final long STARTING_POLL_MS = 10;
 
@@ -71,6 +68,7 @@ final class StreamThread extends Worker {
     private final CacheBudget budget = new CacheBudget(0);
     private final ThreadMetrics meters;
     private final Output output;
+    private final Pace pace;
     private final RestoreThread restorer;
     private final ThreadTasks tasks;
     private final Membership group;
@@ -128,6 +126,7 @@ final class StreamThread extends Worker {
             throw e;
         }
         group = tasks.group();
+        pace = new Pace(app, supervisor.backlogs(), output, getName());
         meters.watch(this);
     }
 
@@ -259,7 +258,7 @@ final class StreamThread extends Worker {
             return false;
         }
         group.consumer().pause(group.consumer().assignment());
-        group.poll(Duration.ofMillis(SLICE_MS));
+        group.poll(Duration.ofMillis(Pace.SLICE_MS));
         return true;
     }
 
@@ -272,6 +271,9 @@ final class StreamThread extends Worker {
             enter(Phase.PARTITIONS_ASSIGNED);
         }
         if (answer != null) {
+            if (group.justAssigned()) {
+                pace.expect(answer.share().active(), tasks.activeIds());
+            }
             supervisor.earlierRuns().findPlacement();
             supervisor.retention().raiseOnce();
             enter(
@@ -297,6 +299,9 @@ final class StreamThread extends Worker {
         long waitMs = phase == Phase.RUNNING
                 ? app.settings().pollMs()
                 : Math.min(STARTING_POLL_MS, app.settings().pollMs());
+        if (pace.waitsForThread() && group.mayProcess()) {
+            waitMs = Math.min(1, waitMs);
+        }
         long startMs = app.time().milliseconds();
         var records = group.poll(Duration.ofMillis(busy ? 0 : waitMs));
         meters.polled(records.count(), since(startMs));
@@ -320,14 +325,14 @@ final class StreamThread extends Worker {
     /** Stores whose transactions are full force a commit. Until that succeeds, nothing is processed. */
     private void processAndCommit(List<ActiveTask> running) {
         long room = roomInTransactions(running);
-        for (ActiveTask task : running) {
+        for (Pace.Turn turn : pace.turns(tasks.active())) {
             if (!app.mayProcess() || !group.mayProcess() || (room < 0 && !commit())) {
                 break;
             }
             room = room < 0 ? roomInTransactions(running) : room;
-            room += task.uncommittedBytes();
-            process(task, room);
-            room -= task.uncommittedBytes();
+            long before = turn.uncommittedBytes();
+            process(turn, room);
+            room -= turn.uncommittedBytes() - before;
         }
         output.check();
         if (commits.due()
@@ -342,18 +347,18 @@ final class StreamThread extends Worker {
                 - running.stream().mapToLong(ActiveTask::uncommittedBytes).sum();
     }
 
-    private void process(ActiveTask task, long room) {
+    private void process(Pace.Turn turn, long room) {
         long startMs = app.time().milliseconds();
-        int count = task.process(startMs, startMs + SLICE_MS, room);
+        int count = pace.process(turn, room);
         if (count > 0) {
             busy = true;
-            long tookMs = since(startMs);
-            meters.processed(count, tookMs);
-            task.local().core().meters().busy.record((double) tookMs);
+            meters.processed(count, since(startMs));
         }
-        startMs = app.time().milliseconds();
-        if (task.punctuate()) {
-            meters.punctuated(since(startMs));
+        for (ActiveTask task : turn.tasks()) {
+            startMs = app.time().milliseconds();
+            if (task.running() && task.punctuate()) {
+                meters.punctuated(since(startMs));
+            }
         }
     }
 
@@ -446,6 +451,7 @@ final class StreamThread extends Worker {
         Utils.closeQuietly(output, "producer");
         Utils.closeQuietly(() -> group.consumer().close(closing), "consumer");
         restorer.close();
+        pace.close();
         meters.remove();
         phase = Phase.DEAD;
     }

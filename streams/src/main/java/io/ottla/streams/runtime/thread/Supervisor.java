@@ -52,6 +52,7 @@ public final class Supervisor {
     private final LocalState localState;
     private final EarlierRuns earlierRuns;
     private final ChangelogRetention retention;
+    private final Backlogs backlogs = new Backlogs();
     private final Lifecycle lifecycle;
     private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
     private final AtomicInteger failures = new AtomicInteger();
@@ -177,6 +178,10 @@ public final class Supervisor {
 
     ChangelogRetention retention() {
         return retention;
+    }
+
+    Backlogs backlogs() {
+        return backlogs;
     }
 
     List<StreamThread> threads() {
