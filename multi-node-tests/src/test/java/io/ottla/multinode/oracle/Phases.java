@@ -25,13 +25,13 @@ final class Phases {
     static final Duration WIDE_GRACE = Duration.ofHours(1);
 
     private static final Set<Integer> OF_LOOKED_UP_TABLES = Set.of(0, 2);
-    /** All timestamps are fixed and in the future, so that a seed always has the same ones and the broker deletes no record. */
-    private static final long START_MS = Instant.parse("2090-01-01T00:00:00Z").toEpochMilli();
+    /** Timestamps are fixed, so a seed always has the same ones. They are past, because a restart ends a stream time that is ahead. */
+    private static final long START_MS = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
 
     private static final long FAR_PAST_MS =
-            Instant.parse("2080-01-01T00:00:00Z").toEpochMilli();
+            Instant.parse("2010-01-01T00:00:00Z").toEpochMilli();
     private static final long FAR_FUTURE_MS =
-            Instant.parse("2150-01-01T00:00:00Z").toEpochMilli();
+            Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
     /** The records of a phase cover 30 s. The rest keeps the timestamps of two phases apart. */
     static final long PHASE_MS = 34_000;
 

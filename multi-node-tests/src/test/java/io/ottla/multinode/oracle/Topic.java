@@ -12,6 +12,8 @@ record Topic(int partitions, Map<String, String> settings, List<Row> rows) {
     record Row(int partition, String key, String value, long timestamp, List<String> headers) {
         static Row of(ConsumerRecord<byte[], byte[]> record) {
             List<String> headers = Stream.of(record.headers().toArray())
+                    // Ottla marks the writes that a versioned store has taken.
+                    .filter(header -> !header.key().equals("ottla.kept"))
                     .map(header -> header.key() + "=" + text(header.value()))
                     .toList();
             return new Row(record.partition(), text(record.key()), text(record.value()), record.timestamp(), headers);
