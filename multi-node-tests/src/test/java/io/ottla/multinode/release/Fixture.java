@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -80,6 +81,9 @@ public record Fixture(Version release, Path folder) {
     public NodeSettings node(NodeSettings settings) {
         return settings.withData(folder.resolve("node"))
                 .with("log.retention.ms", "-1")
+                .with(
+                        "log.cleaner.delete.retention.ms",
+                        String.valueOf(Duration.ofDays(36_500).toMillis()))
                 .with("offsets.retention.minutes", String.valueOf(Integer.MAX_VALUE));
     }
 
