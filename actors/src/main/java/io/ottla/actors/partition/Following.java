@@ -93,7 +93,10 @@ final class Following extends OnlineReplica {
         leaderEpoch = partition.leaderEpoch();
         // Drop damaged records before the first fetch of this epoch, when no leader can have proposed this replica for
         // the ISR.
-        Role after = guarded(() -> log.giveUpDamage(partition));
+        Role after = guarded(() -> {
+            log.giveUpDamage(partition);
+            log.load().ifPresent(log.tiered()::restartIfCompacted);
+        });
         if (after != this) {
             return after;
         }

@@ -118,7 +118,9 @@ final class Rebuilding extends OnlineReplica {
     }
 
     private Role proceed() {
-        dueLoad().ifPresent(log.tiered()::beginLoad);
+        dueLoad()
+                .filter(load -> !continued && log.view().logEndOffset() < load.end())
+                .ifPresent(log.tiered()::beginLoad);
         Optional<TierPointer> load = dueLoad();
         if (load.isPresent()) {
             publish();
@@ -185,6 +187,9 @@ final class Rebuilding extends OnlineReplica {
             return proceed();
         }
         continued |= failure == null;
+        if (failure == null && load.filter(log.tiered()::restartIfCompacted).isPresent()) {
+            return proceed();
+        }
         Optional<String> fault = failure != null
                 ? Optional.of(String.valueOf(Stages.unwrap(failure).getMessage()))
                 : load.flatMap(due -> log.tiered()

@@ -10,6 +10,8 @@ import io.ottla.actors.partition.state.Losses;
 import io.ottla.actors.partition.state.TierAlignment;
 import io.ottla.actors.partition.state.TierAlignment.Need;
 import io.ottla.storage.Handover;
+import io.ottla.storage.LogView;
+import io.ottla.storage.ReadResult;
 import io.ottla.storage.RemoteLog;
 import io.ottla.storage.TieredRange;
 import io.ottla.storage.append.AppendResult;
@@ -18,13 +20,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** The changes by which a replica's log continues tiered storage (safety rules T5 to T9). {@link TierAlignment} makes the decisions. */
 final class TieredLog {
+    private static final int MOST_MARKER_BYTES = 1 << 20;
+
     private final Replica replica;
     private final ReplicaLog log;
     private Adoption adoption = Adoption.NONE;
     private Optional<TierPointer> givenUp = Optional.empty();
+
+    /** The load that this log has begun empty. */
+    private Optional<TierPointer> restartedFor = Optional.empty();
 
     TieredLog(Replica replica, ReplicaLog log) {
         this.replica = replica;
@@ -135,14 +143,64 @@ final class TieredLog {
                         || (endsOwnTransactions(lead) && TierAlignment.hasOpenBelow(log.producers(), load.end())));
     }
 
-    /** A log that ends below the backup's start begins there, unless it was written after the backup. */
+    /**
+     * Prepares the log for a load. Ends that have no client's record go, such as the marker of a transaction that has timed out since. A log
+     * that ends below the backup's start begins there.
+     */
     void beginLoad(TierPointer load) {
-        if (log.view().logEndOffset() < load.start()) {
-            if (epochBelow(load.end()) > load.lastEpoch() && load.lastEpoch() >= 0) {
-                giveUp(load);
-            } else {
-                log.restartAt(load.start());
-            }
+        if (load.lastEpoch() >= 0 && epochBelow(load.end()) > load.lastEpoch() && !cutMarkersAfter(load.lastEpoch())) {
+            giveUp(load);
+        } else if (log.view().logEndOffset() < load.start()) {
+            restartFor(load);
+        } else if (log.view().logEndOffset() == log.view().logStartOffset()) {
+            restartedFor = Optional.of(load);
+        }
+    }
+
+    /** Returns false if the later epochs have more than markers. */
+    private boolean cutMarkersAfter(int epoch) {
+        LogView view = log.view();
+        long from =
+                Math.max(view.logStartOffset(), view.endOffsetForEpoch(epoch).endOffset());
+        if (!(view.read(from, MOST_MARKER_BYTES, view.logEndOffset(), true) instanceof ReadResult.Read read)) {
+            return false;
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(read.slice().length());
+        try {
+            read.slice().copyTo(bytes);
+        } finally {
+            read.slice().release();
+        }
+        long markersTo = from;
+        for (RecordBatch batch : MemoryRecords.readableRecords(bytes.flip()).batches()) {
+            markersTo = batch.isControlBatch() && batch.baseOffset() == markersTo ? batch.nextOffset() : markersTo;
+        }
+        if (markersTo == view.logEndOffset()) {
+            log.discardFrom(from);
+        }
+        return markersTo == view.logEndOffset();
+    }
+
+    /**
+     * A compacted log is loaded from the start, because the backup may lack the tombstones that came after the log's end (safety rule L12).
+     * So do its followers. Returns whether it has begun anew now.
+     */
+    boolean restartIfCompacted(TierPointer load) {
+        boolean due = log.config().isCompacted()
+                && !restartedFor.equals(Optional.of(load))
+                && log.view().logEndOffset() < load.end()
+                && epochBelow(load.end()) <= load.lastEpoch();
+        if (due) {
+            restartFor(load);
+        }
+        return due;
+    }
+
+    private void restartFor(TierPointer load) {
+        restartedFor = Optional.of(load);
+        if (log.view().logEndOffset() > log.view().logStartOffset()
+                || log.view().logEndOffset() < load.start()) {
+            log.restartAt(load.start());
         }
     }
 
@@ -170,9 +228,12 @@ final class TieredLog {
         AppendResult result = log.appendFromLeader(
                 MemoryRecords.readableRecords(loaded.batches()),
                 lead.partition().leaderEpoch());
-        // The first batch may begin below the start.
-        log.updateHighWatermark(load.start());
-        log.followLogStart(load.start());
+        // The first batch may begin below the start. A log that had records keeps them, also those that the backup has
+        // given up.
+        if (restartedFor.equals(Optional.of(load))) {
+            log.updateHighWatermark(load.start());
+            log.followLogStart(load.start());
+        }
         if (result instanceof AppendResult.Rejected rejected) {
             return Optional.of(rejected.message());
         }

@@ -14,7 +14,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
@@ -59,18 +61,41 @@ class OlderFoldersTest {
 
     /** The same, and the folders are changed before the node starts on them. */
     private Executable snapshot(BackupSite site, ThrowingConsumer<Path> change) throws Exception {
-        Path data = logs(site).getParent();
-        site.cluster().stopBroker(1);
+        List<Path> folders = folders(site);
+        stopAll(site);
         Path copy = Files.createTempDirectory(folder, "snapshot");
-        TierBackupTest.copy(data, copy);
-        site.cluster().startBroker(1);
+        for (Path data : folders) {
+            TierBackupTest.copy(data, copy.resolve("" + folders.indexOf(data)));
+        }
+        site.cluster().startAll();
         return () -> {
-            site.cluster().stopBroker(1);
-            Files.move(data, Files.createTempDirectory(folder, "lost").resolve("data"));
-            TierBackupTest.copy(copy, data);
-            change.accept(data);
-            site.cluster().startBroker(1);
+            stopAll(site);
+            for (Path data : folders) {
+                Files.move(data, Files.createTempDirectory(folder, "lost").resolve("data"));
+                TierBackupTest.copy(copy.resolve("" + folders.indexOf(data)), data);
+                change.accept(data);
+            }
+            site.cluster().startAll();
         };
+    }
+
+    private static List<Path> folders(BackupSite site) throws Exception {
+        return site
+                .admin()
+                .describeLogDirs(
+                        IntStream.rangeClosed(1, site.cluster().size()).boxed().toList())
+                .allDescriptions()
+                .get()
+                .values()
+                .stream()
+                .map(one -> Path.of(one.keySet().iterator().next()).getParent())
+                .toList();
+    }
+
+    private static void stopAll(BackupSite site) {
+        for (int broker = site.cluster().size(); broker > 0; broker--) {
+            site.cluster().stopBroker(broker);
+        }
     }
 
     @Test
@@ -202,6 +227,170 @@ class OlderFoldersTest {
             site.tier(0, "flush");
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(site.tier(0, "status")).doesNotContain("former copy"));
+        }
+    }
+
+    @Test
+    void aTableIsLoadedFromItsStartOnEveryReplicaAndOtherLogsKeepWhatWasDeletedSince() throws Throwable {
+        try (BackupSite site = BackupSite.of(nodes().brokers(2).set("log.cleaner.backoff.ms", "100"))) {
+            site.create(
+                    "table",
+                    1,
+                    Map.of(
+                            "cleanup.policy",
+                            "compact",
+                            "delete.retention.ms",
+                            "100",
+                            "max.compaction.lag.ms",
+                            "200",
+                            "min.cleanable.dirty.ratio",
+                            "0"));
+            site.create("order-placement", 1, Map.of());
+            site.cluster().send("table", "deleted", "old");
+            site.send("order-placement", 100);
+            site.tier(0, "flush");
+            Executable putBack = snapshot(site);
+            site.cluster().send("table", "deleted", null);
+            site.send("order-placement", 100);
+            site.deleteBefore("order-placement", 100);
+            await().atMost(PATIENCE).until(() -> {
+                site.cluster().send("table", "kept", "x".repeat(1_000));
+                return site.read("table").stream().noneMatch(one -> one.contains("deleted="));
+            });
+            site.tier(0, "flush");
+            await().atMost(PATIENCE)
+                    .until(() -> !BackupSite.has(
+                            store().resolve(site.admin()
+                                    .describeCluster()
+                                    .clusterId()
+                                    .get()),
+                            "deleted\u0006old"));
+            putBack.execute();
+
+            await().atMost(PATIENCE).untilAsserted(() -> site.tier(0, "restore --in-place --execute"));
+
+            assertThat(site.read("order-placement")).hasSize(201);
+            assertThat(site.read("table")).noneMatch(one -> one.endsWith("deleted=old"));
+            for (Path data : folders(site)) {
+                await().atMost(PATIENCE)
+                        .until(() -> TieredTopic.files(data, ".log").stream()
+                                .filter(file -> file.getParent().endsWith("table-0"))
+                                .noneMatch(file -> BackupSite.has(file, "deleted\u0006old")));
+            }
+        }
+    }
+
+    @Test
+    void theMarkerOfATransactionThatHasTimedOutSinceHoldsNoFillUp() throws Throwable {
+        try (BackupSite site =
+                BackupSite.of(nodes().set("transaction.abort.timed.out.transaction.cleanup.interval.ms", "200"))) {
+            site.create("orders", 1, Map.of());
+            Executable putBack;
+            try (Producer<String, String> job =
+                    site.producer(Map.of("transactional.id", "job", "transaction.timeout.ms", 15_000))) {
+                job.initTransactions();
+                job.beginTransaction();
+                job.send(new ProducerRecord<>("orders", "open")).get();
+                putBack = snapshot(site);
+                job.commitTransaction();
+            }
+            site.send("orders", 50);
+            site.tier(0, "flush");
+            List<String> orders = site.read("orders");
+            putBack.execute();
+            await().atMost(PATIENCE).until(() -> site.read("orders").contains("0 has 0 to 2"));
+            site.tier(0, "flush");
+
+            site.tier(0, "restore --in-place --execute");
+
+            assertThat(site.read("orders")).isEqualTo(orders);
+        }
+    }
+
+    @Test
+    void lostLogsOfGroupsAndSchemasAndRecordsLeaveNothingSkippedOrUsedTwice() throws Exception {
+        try (BackupSite site = BackupSite.of(BackupSite.nodes(store()))) {
+            Operator operator = new Operator(site.cluster());
+            Path schema = Files.writeString(folder.resolve("schema"), "\"long\"");
+            String url = " --url " + site.cluster().httpUrl();
+            assertThat(Ran.command("schema register first " + schema + url, "").exitCode())
+                    .isZero();
+            site.create("orders", 1, Map.of());
+            site.send("orders", 100);
+            site.commit("readers", "orders", 70);
+            site.tier(0, "flush");
+            site.send("orders", 50);
+            site.commit("ahead", "orders", 150);
+            Path logs = logs(site);
+
+            loseAndElect(site, logs.resolve("orders-0"), "orders", operator);
+            assertThat(site.offset("ahead", "orders")).isEqualTo(100);
+
+            loseAndElect(site, logs.resolve("__consumer_offsets-0"), "__consumer_offsets", operator);
+            loseAndElect(site, logs.resolve("_schemas-0"), "_schemas", operator);
+            Files.writeString(schema, "\"string\"");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(Ran.command("schema register second " + schema + url, "")
+                                    .output())
+                            .containsPattern("\\d{7}"));
+            site.tier(0, "restore --in-place --execute");
+            assertThat(site.offset("readers", "orders")).isEqualTo(70);
+        }
+    }
+
+    private static void loseAndElect(BackupSite site, Path log, String topic, Operator operator) throws IOException {
+        site.cluster().stopBroker(1);
+        Utils.delete(log.toFile());
+        site.cluster().startBroker(1);
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> operator.run(0, "partition elect " + topic + " --partition 0 --unclean --yes"));
+    }
+
+    @Test
+    void aRestoreTakesTheCopyThatContinuesTheOthersAndAnOldMarkErasesNothing() throws Throwable {
+        String restore;
+        try (BackupSite site = BackupSite.of(nodes())) {
+            restore = site.restore();
+            for (String topic : List.of("orders", "twice")) {
+                site.create(topic, 1, Map.of());
+                site.send(topic, 100);
+            }
+            site.tier(0, "flush");
+            Executable putBack = snapshot(site);
+            site.send("orders", 200);
+            site.tier(0, "flush");
+            site.delete("twice");
+            await().atMost(PATIENCE).until(() -> marks() == 1);
+            putBack.execute();
+            new ShownWarnings(site.cluster(), 1)
+                    .awaitRaised("tiered_storage", "topic orders", "has records that the topic lacks");
+            site.tier(0, "flush");
+            site.delete("twice");
+            await().atMost(PATIENCE).until(() -> marks() == 2);
+        }
+        try (BackupSite fresh = BackupSite.of(nodes())) {
+            fresh.tier(0, restore);
+            assertThat(fresh.read("orders")).hasSize(301);
+        }
+    }
+
+    private long marks() {
+        return TieredTopic.files(store(), "").stream()
+                .filter(file -> file.toString().contains("/retired/DELETED"))
+                .count();
+    }
+
+    @Test
+    void aTopicThatBecomesTieredIsUploadedAtOnce() throws Exception {
+        try (BackupSite site = BackupSite.of(nodes())) {
+            site.create("orders", 1, Map.of());
+            site.send("orders", 300);
+            site.tier(0, "flush");
+            TieredTopic orders = new TieredTopic(site.cluster(), site.admin(), "orders");
+
+            orders.set("remote.storage.enable=true");
+
+            await().atMost(PATIENCE).until(() -> orders.offset(OffsetSpec.latestTiered()) == 299);
         }
     }
 

@@ -86,7 +86,7 @@ final class GroupPlan {
 
     /** Moves groups ahead to a state whose records the restore brings back, so that jobs do not write those again (safety rule D3). */
     void forward(boolean complete) {
-        if (!complete || survey.groups().all().isEmpty()) {
+        if (!complete || !survey.groups().exact()) {
             plan.note(
                     "groups",
                     "",

@@ -17,10 +17,12 @@ import io.ottla.tier.restore.Restorer;
 import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.saved.StateIndex;
 import io.ottla.tier.saved.StatePart;
+import io.ottla.tier.state.CopyRules;
 import io.ottla.tier.store.SideBySide;
 import io.ottla.tier.work.BackupSettings;
 import io.ottla.tiernode.job.Execution;
 import io.ottla.tiernode.job.Job;
+import io.ottla.tiernode.job.JobReport;
 import io.ottla.tiernode.job.TierContext;
 import io.ottla.tiernode.save.AccessRules;
 import java.io.IOException;
@@ -63,14 +65,16 @@ record LostCluster(Execution on, String from, Wish wish) {
         Set<String> ownedFolders = takenOver(owned);
         Set<String> names =
                 owned.keySet().stream().map(TopicIdPartition::topic).collect(Collectors.toCollection(HashSet::new));
-        List<FoundTopic> found = restorer.bestOf(eligible(
+        List<FoundTopic> eligible = eligible(
                 restorer.all(
                         context.lostFolders(restorer, from).stream()
                                 .filter(one -> !ownedFolders.contains(one))
                                 .toList(),
                         name -> !names.contains(name) && wish.includes(name)),
                 saved,
-                savedMs));
+                savedMs);
+        List<FoundTopic> found = restorer.bestOf(eligible);
+        tellOfLongerCopies(eligible, found);
         found.forEach(one -> names.add(one.name()));
         tellOfMissing(saved, names);
         if (index.isEmpty() && wish.topic().isEmpty() && found.stream().anyMatch(FoundTopic::isBackup)) {
@@ -180,6 +184,26 @@ record LostCluster(Execution on, String from, Wish wish) {
                                                 ? ""
                                                 : "; --topic brings it back")));
         return live;
+    }
+
+    /** The operator deletes the lost cluster's folder after a restore that has not failed. */
+    private void tellOfLongerCopies(List<FoundTopic> all, List<FoundTopic> chosen) {
+        for (FoundTopic one : chosen) {
+            all.stream()
+                    .filter(other -> other.isBackup()
+                            && one.isBackup()
+                            && other.topicId().equals(one.topicId())
+                            && other.goesBeyond(one)
+                            && !CopyRules.isRewrittenAtStart(one.name()))
+                    .forEach(
+                            other -> on.job()
+                                    .add(
+                                            wish.acceptsLoss() ? JobReport.Outcome.NOTE : JobReport.Outcome.FAILED,
+                                            "folder",
+                                            other.folder(),
+                                            "it has other and later records of " + one.name() + " than " + one.folder()
+                                                    + ". To get them instead, delete the topic, move that folder away and run the command again; --accept-loss goes on without them"));
+        }
     }
 
     private void tellOfMissing(Map<String, StatePart.Tiered> saved, Set<String> present) throws IOException {

@@ -1,5 +1,7 @@
 package io.ottla.tiernode.restore;
 
+import static io.ottla.clients.KafkaResults.result;
+
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
@@ -25,10 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 
@@ -71,9 +76,11 @@ record OwnStore(Execution on, StatusCollector statuses, Wish wish) {
                         .toList(),
                 OffsetSpec.latest(),
                 TierContext.TIMEOUT);
+        Map<TopicPartition, Long> starts =
+                TierContext.offsets(on.admin(), now.keySet(), OffsetSpec.earliest(), TierContext.TIMEOUT);
         List<Survey.Copy> copies = new ArrayList<>();
         for (FoundTopic one : ofLiving) {
-            copies.add(copy(one, now));
+            copies.add(copy(one, starts, now));
         }
         Map<TopicPartition, Long> after = new HashMap<>(now);
         tiered.forEach(one -> raise(after, one.topic().name(), one.found()));
@@ -95,11 +102,7 @@ record OwnStore(Execution on, StatusCollector statuses, Wish wish) {
             filled.add(
                     SourceOffsets.areIn(one.found(), loader)
                             ? new Survey.Copy(
-                                    one.topic(),
-                                    SourceOffsets.cut(one.found(), ahead),
-                                    one.logEnds(),
-                                    one.differs(),
-                                    true)
+                                    one.topic(), SourceOffsets.cut(one.found(), ahead), one.logs(), one.differs(), true)
                             : one);
         }
         List<Survey.Topic> created = new ArrayList<>();
@@ -115,6 +118,9 @@ record OwnStore(Execution on, StatusCollector statuses, Wish wish) {
         List<Survey.Group> groups = ahead.isPresent()
                 ? topics.groups(states, ahead.get().index(), (group, offset) -> Optional.of(offset))
                 : List.of();
+        if (!wish.acceptsLoss() && haveMembers(groups)) {
+            return Optional.empty();
+        }
         return Optional.of(new Survey(
                 Survey.Here.of(context),
                 wish,
@@ -122,9 +128,35 @@ record OwnStore(Execution on, StatusCollector statuses, Wish wish) {
                 tiered,
                 filled,
                 ranges,
-                new Survey.Groups(groups, true, false),
+                new Survey.Groups(groups, true, ahead.isPresent()),
                 Optional.empty(),
                 new SchemaSurvey(on, states).ofOwn(wish)));
+    }
+
+    /** A second run could not tell that the groups are behind, so nothing changes while one that must move has members. The job is told so. */
+    private boolean haveMembers(List<Survey.Group> groups) throws IOException {
+        Set<String> moving = groups.stream()
+                .filter(group -> group.saved().offsets().stream()
+                        .anyMatch(one -> one.offset() > group.present().getOrDefault(GroupPlan.partition(one), -1L)))
+                .map(group -> group.saved().name())
+                .collect(Collectors.toSet());
+        List<String> busy = moving.isEmpty()
+                ? List.of()
+                : result(on.admin().listGroups().all()).stream()
+                        .filter(one -> moving.contains(one.groupId())
+                                && one.groupState()
+                                        .filter(state -> state != GroupState.EMPTY)
+                                        .isPresent())
+                        .map(GroupListing::groupId)
+                        .sorted()
+                        .toList();
+        busy.forEach(
+                name -> on.job()
+                        .fail(
+                                "group",
+                                name,
+                                "it has members, so nothing is restored; stop them and run the command again, or add --accept-loss"));
+        return !busy.isEmpty();
     }
 
     private static void raise(Map<TopicPartition, Long> ends, String topic, List<FoundPartition> found) {
@@ -145,19 +177,22 @@ record OwnStore(Execution on, StatusCollector statuses, Wish wish) {
                 .toList();
     }
 
-    private Survey.Copy copy(FoundTopic found, Map<TopicPartition, Long> now) throws IOException {
+    private Survey.Copy copy(FoundTopic found, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> now)
+            throws IOException {
         TopicImage topic = on.context().image().topics().topic(found.topicId()).orElseThrow();
-        Map<Integer, Long> logEnds = new HashMap<>();
-        topic.partitions()
-                .forEach(one -> Optional.ofNullable(now.get(new TopicPartition(topic.name(), one.partition())))
-                        .ifPresent(end -> logEnds.put(one.partition(), end)));
+        Map<Integer, Survey.Range> logs = new HashMap<>();
+        TierContext.partitions(topic).stream()
+                .map(TopicIdPartition::topicPartition)
+                .filter(now::containsKey)
+                .forEach(one -> logs.put(
+                        one.partition(), new Survey.Range(starts.getOrDefault(one, 0L), now.getOrDefault(one, 0L))));
         List<KeptCopy.Gap> gaps = KeptCopy.of(
                         found, on.context().indexes(on.store()), on.context().image())
                 .gaps();
         return new Survey.Copy(
                 topic,
                 found,
-                logEnds,
+                logs,
                 IntStream.range(0, gaps.size())
                         .filter(number -> gaps.get(number) == KeptCopy.Gap.OTHER_RECORDS)
                         .boxed()

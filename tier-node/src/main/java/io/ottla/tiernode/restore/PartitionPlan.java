@@ -1,7 +1,6 @@
 package io.ottla.tiernode.restore;
 
 import io.ottla.actors.controller.TierChange;
-import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
@@ -20,9 +19,13 @@ import io.ottla.tiernode.job.JobReport;
 import io.ottla.tiernode.job.Plan;
 import io.ottla.tiernode.job.TierContext;
 import io.ottla.tiernode.status.TierStatus;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -30,20 +33,25 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Plans how a partition of this cluster gets the records that only the store has (safety rules T13 and D6). Pure. */
 record PartitionPlan(Survey.Here here, Wish wish, Plan plan) {
+    private static final List<String> RETENTION = List.of("retention.ms", "retention.bytes");
+    private static final String POLICY = "cleanup.policy";
+    private static final String ACCEPT = ". Copy what you need of them, then add --accept-loss";
+
     static String differs(String topic) {
         return "its log has other records than its copy. 'ottla tier undelete --topic " + topic
                 + " --as NAME' brings the copy's back, and 'ottla tier erase' gives them up";
     }
 
-    /** Has leaders load what their logs lack of a copy. Returns where those logs are to end. */
-    Map<TopicPartition, Long> fill(Survey.Copy copy) {
+    /** Has leaders load what their logs lack of a copy. Of several copies the longest counts. Returns where those logs are to end. */
+    Map<TopicPartition, Long> fill(Survey.Copy copy, List<Survey.Copy> all) {
         Map<TopicPartition, Long> ends = new HashMap<>();
         TopicImage topic = copy.topic();
         FoundTopic found = copy.found();
         TopicPlan topics = new TopicPlan(here, wish, plan);
         for (FoundPartition one : found.partitions()) {
             TopicPartition partition = new TopicPartition(topic.name(), one.partition());
-            Long logEnd = copy.logEnds().get(one.partition());
+            Survey.Range log = copy.logs().get(one.partition());
+            long logEnd = log == null ? 0 : log.next();
             long end = one.pointer().next();
             if (one.partition() >= topic.partitions().size()) {
                 plan.fail(
@@ -51,7 +59,7 @@ record PartitionPlan(Survey.Here here, Wish wish, Plan plan) {
                         topic.name(),
                         "the store has more partitions of it; add them, then run the command again");
                 break;
-            } else if (logEnd == null) {
+            } else if (log == null) {
                 plan.fail("partition", partition.toString(), "no leader tells its end");
             } else if (copy.differs().contains(one.partition())) {
                 plan.add(
@@ -59,6 +67,14 @@ record PartitionPlan(Survey.Here here, Wish wish, Plan plan) {
                         "partition",
                         partition.toString(),
                         differs(topic.name()));
+            } else if (!copy.equals(longest(all, topic, one.partition()))) {
+                continue;
+            } else if (logEnd < one.pointer().start() && log.start() < logEnd && !wish.acceptsLoss()) {
+                plan.fail(
+                        "partition",
+                        partition.toString(),
+                        "its copy begins at offset " + one.pointer().start() + ", so the log would lose its offsets "
+                                + log.start() + " to " + (logEnd - 1) + ACCEPT);
             } else if (one.state() != FoundPartition.State.WHOLE && logEnd < end) {
                 topics.notes(topic.name(), one);
             } else if (logEnd < end && !here.image().allows(Capability.WHOLE_BACKUP)) {
@@ -79,6 +95,15 @@ record PartitionPlan(Survey.Here here, Wish wish, Plan plan) {
             }
         }
         return ends;
+    }
+
+    private static Survey.Copy longest(List<Survey.Copy> all, TopicImage topic, int number) {
+        return all.stream()
+                .filter(one -> one.topic().id().equals(topic.id())
+                        && number < one.found().partitions().size()
+                        && !one.differs().contains(number))
+                .max(Comparator.comparingLong(one -> one.found().ends().get(number)))
+                .orElseThrow();
     }
 
     /** Lets the cluster keep a folder of its own that it has forgotten in whole or in part, as it keeps any replaced copy. */
@@ -144,6 +169,13 @@ record PartitionPlan(Survey.Here here, Wish wish, Plan plan) {
             wish.tellOfKey(plan, "partition", name, here.backup());
         } else if (found.state() == FoundPartition.State.INCOMPLETE) {
             topics.notes(id.topic(), found);
+        } else if (!wish.acceptsLoss() && known.start() < found.pointer().start() && wasCutShort(id, found)) {
+            plan.fail(
+                    "partition",
+                    name,
+                    "the store has deleted the offsets " + known.start() + " to "
+                            + (found.pointer().start() - 1)
+                            + ", which the retention here keeps and the disks may still have" + ACCEPT);
         } else if (wish.acceptsLoss() || !wouldExpire(id, found)) {
             plan.restore(
                     "partition",
@@ -174,23 +206,43 @@ record PartitionPlan(Survey.Here here, Wish wish, Plan plan) {
 
     /** Whether the metadata has a shorter retention than the manifest, which would delete what is adopted. The plan says so. */
     private boolean wouldExpire(TopicIdPartition id, FoundPartition found) {
-        MetadataImage image = here.image();
-        Map<String, String> own = TopicFacts.of(
-                        image, image.topics().topic(id.topicId()).orElseThrow(), here.settings())
-                .settings();
+        Map<String, String> own = settings(id);
         Map<String, String> stored = found.manifest().orElseThrow().topic().settings();
-        String longer = Stream.of("retention.ms", "retention.bytes")
-                .filter(name -> stored.containsKey(name) && limit(stored, name) > limit(own, name))
+        String longer = Stream.concat(
+                        RETENTION.stream()
+                                .filter(name -> stored.containsKey(name) && limit(stored, name) > limit(own, name)),
+                        Stream.of(POLICY)
+                                .filter(name -> stored.containsKey(name)
+                                        && !policies(stored).containsAll(policies(own))))
                 .map(name -> " --config " + name + "=" + stored.get(name))
                 .collect(Collectors.joining());
         if (!longer.isEmpty()) {
             plan.fail(
                     "partition",
                     id.topicPartition().toString(),
-                    "its retention was longer in the store than it is here. Run 'ottla topic alter " + id.topic()
+                    "it kept records longer in the store than it does here. Run 'ottla topic alter " + id.topic()
                             + longer + "' first, or add --accept-loss to let its records expire");
         }
         return !longer.isEmpty();
+    }
+
+    /** Whether the store's start has moved for another cause than the retention that the topic has here. */
+    private boolean wasCutShort(TopicIdPartition id, FoundPartition found) {
+        Map<String, String> own = settings(id);
+        Map<String, String> stored = found.manifest().orElseThrow().topic().settings();
+        return RETENTION.stream().allMatch(name -> limit(own, name) == Long.MAX_VALUE)
+                || RETENTION.stream().anyMatch(name -> limit(stored, name) < limit(own, name));
+    }
+
+    private Map<String, String> settings(TopicIdPartition id) {
+        return TopicFacts.of(
+                        here.image(), here.image().topics().topic(id.topicId()).orElseThrow(), here.settings())
+                .settings();
+    }
+
+    private static Set<String> policies(Map<String, String> settings) {
+        return Set.copyOf(List.of(
+                settings.getOrDefault(POLICY, "").toLowerCase(Locale.ROOT).split("\\s*,\\s*", -1)));
     }
 
     private static long limit(Map<String, String> settings, String name) {

@@ -43,7 +43,7 @@ final class RestorePlan {
         survey.tiered().forEach(partitions::adopt);
         survey.copies().stream()
                 .filter(copy -> !copy.hasSourceOffsets())
-                .forEach(copy -> loads.putAll(partitions.fill(copy)));
+                .forEach(copy -> loads.putAll(partitions.fill(copy, survey.copies())));
         List<FoundTopic> all = survey.topics().stream().map(Survey.Topic::found).toList();
         for (Survey.Topic topic : survey.topics()) {
             if (isPlacement(topic.found(), all)) {
@@ -116,7 +116,8 @@ final class RestorePlan {
         if (!incomplete) {
             survey.copies().stream()
                     .filter(Survey.Copy::hasSourceOffsets)
-                    .forEach(copy -> loads.putAll(new PartitionPlan(survey.here(), survey.wish(), plan).fill(copy)));
+                    .forEach(copy -> loads.putAll(
+                            new PartitionPlan(survey.here(), survey.wish(), plan).fill(copy, survey.copies())));
         }
         if (!incomplete || survey.wish().acceptsLoss()) {
             // This lets Connect start.
@@ -173,7 +174,9 @@ final class RestorePlan {
                             }
                             new Action.Ask(new TierChange.Erase(copy.found().folderId())).apply(on);
                         }));
-        if (survey.groups().onlyForward() && records.has(JobReport.Outcome.RESTORED)) {
+        if (survey.groups().onlyForward()
+                && (records.has(JobReport.Outcome.RESTORED)
+                        || !survey.groups().all().isEmpty())) {
             groups.forward(!incomplete);
         }
         return plan;

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
 
 /**
  * Up to when restored topics are whole, and the offsets from which their groups repeat work and skip none (safety rule D3). A job that went
@@ -137,10 +138,16 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
                         < Math.min(logEnds.get(one.partition()), one.pointer().start()));
     }
 
-    /** The newest state with records that the logs lack now, and whose records they all have after a restore in place. */
+    /** The newest state with records or offsets that the logs lack now, and whose records they all have after a restore in place. */
     Optional<Saved> between(Map<TopicPartition, Long> now, Map<TopicPartition, Long> after) {
         return saved.stream()
-                .filter(state -> !isWithin(state, now) && isWithin(state, after))
+                .filter(state -> (!isWithin(state, now)
+                                || new StatePart.Untiered(
+                                                Topic.GROUP_METADATA_TOPIC_NAME,
+                                                state.uncopied()
+                                                        .getOrDefault(Topic.GROUP_METADATA_TOPIC_NAME, List.of()))
+                                        .isAheadOf(now))
+                        && isWithin(state, after))
                 .findFirst();
     }
 

@@ -92,13 +92,13 @@ record Survey(
     record Copy(
             TopicImage topic,
             FoundTopic found,
-            Map<Integer, Long> logEnds,
+            Map<Integer, Range> logs,
             Set<Integer> differs,
             boolean hasSourceOffsets) {}
 
     /**
      * @param onlyForward whether the cluster has gone back in time, so that its groups have offsets that may be too low
-     * @param exact whether the topics end where they did when these offsets were saved
+     * @param exact whether the topics end where they did when these offsets were saved; for those that only move forward, whether a state fits
      */
     record Groups(List<Group> all, boolean onlyForward, boolean exact) {
         static final Groups NONE = new Groups(List.of(), false, true);

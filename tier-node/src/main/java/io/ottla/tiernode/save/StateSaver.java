@@ -25,6 +25,7 @@ import io.ottla.tiernode.job.TierContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaException;
@@ -166,18 +166,20 @@ public final class StateSaver implements WarningSource {
 
             @Override
             public boolean isAhead(StateIndex earlier) throws IOException {
-                return states.tieredTopics(Optional.of(earlier)).values().stream()
-                        .anyMatch(saved -> context.image()
-                                        .topics()
-                                        .topic(saved.topicId().orElse(saved.id()))
-                                        .isPresent()
-                                && IntStream.range(0, saved.logEnds().size())
-                                        .anyMatch(number -> saved.logEnds().get(number) != Long.MAX_VALUE
-                                                && !saved.isWithin(
-                                                        number,
-                                                        logEnds.getOrDefault(
-                                                                new TopicPartition(saved.name(), number),
-                                                                Long.MAX_VALUE))));
+                List<StatePart.Untiered> ofGroups = new ArrayList<>();
+                states.visit(
+                        earlier,
+                        StateIndex.Kind.UNTIERED_TOPICS,
+                        part -> part.untieredEnds().stream()
+                                .filter(one -> one.name().equals(Topic.GROUP_METADATA_TOPIC_NAME))
+                                .forEach(ofGroups::add));
+                return ofGroups.stream().anyMatch(one -> one.isAheadOf(logEnds))
+                        || states.tieredTopics(Optional.of(earlier)).values().stream()
+                                .anyMatch(saved -> context.image()
+                                                .topics()
+                                                .topic(saved.topicId().orElse(saved.id()))
+                                                .isPresent()
+                                        && new StatePart.Untiered(saved.name(), saved.logEnds()).isAheadOf(logEnds));
             }
 
             @Override
@@ -208,7 +210,9 @@ public final class StateSaver implements WarningSource {
         // Connectors' positions are taken before the records that they stand for, as those of groups are.
         for (boolean positions : List.of(true, false)) {
             List<TopicPartition> led = image.topics().all().stream()
-                    .filter(topic -> !Topic.isInternal(topic.name()) && mayHaveSourceOffsets(topic.name()) == positions)
+                    .filter(topic ->
+                            (!Topic.isInternal(topic.name()) || topic.name().equals(Topic.GROUP_METADATA_TOPIC_NAME))
+                                    && mayHaveSourceOffsets(topic.name()) == positions)
                     .flatMap(topic -> topic.partitions().stream()
                             .filter(PartitionImage::hasLeader)
                             .map(one -> new TopicPartition(topic.name(), one.partition())))
@@ -236,6 +240,8 @@ public final class StateSaver implements WarningSource {
                         Optional.of(topic.id()).filter(id -> !id.equals(storedAs.get()))));
             } else if (isLostWithTheCluster(image, topic)) {
                 writer.add(new StatePart.Untiered(topic.name(), ends));
+            } else if (topic.name().equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
+                writer.addEnds(new StatePart.Untiered(topic.name(), ends));
             }
         }
         return logEnds;

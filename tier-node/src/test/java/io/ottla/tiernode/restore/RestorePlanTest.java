@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -103,6 +104,7 @@ class RestorePlanTest {
 
     private TopicImage existing() {
         image = MetadataReplay.replay(image, new MetadataEvent.TopicCreated("orders", ORDERS, 1, List.of(List.of(1))));
+        image = MetadataReplay.replay(image, policy("compact"));
         return image.topics().topic("orders").orElseThrow();
     }
 
@@ -225,7 +227,8 @@ class RestorePlanTest {
     @Test
     void aShorterLogIsFilledAndAForgottenFolderIsKept() {
         inPlace = true;
-        copies.add(new Survey.Copy(existing(), copy("orders", ORDERS, 0, 300, ""), Map.of(0, 100L), Set.of(), false));
+        copies.add(new Survey.Copy(
+                existing(), copy("orders", ORDERS, 0, 300, ""), Map.of(0, new Survey.Range(0, 100)), Set.of(), false));
         ranges.put(new TopicIdPartition(ORDERS, FIRST), new Survey.Range(0, 300));
         group("behind", 290, Optional.of(290L), Map.of(FIRST, 100L));
         group("ahead", 50, Optional.of(50L), Map.of(FIRST, 100L));
@@ -242,13 +245,61 @@ class RestorePlanTest {
     void sourceOffsetsComeBackOnlyWithAllOtherRecords() {
         inPlace = true;
         TopicImage topic = existing();
-        copies.add(new Survey.Copy(topic, copy("orders", ORDERS, 0, 300, ""), Map.of(0, 100L), Set.of(), true));
+        copies.add(new Survey.Copy(
+                topic, copy("orders", ORDERS, 0, 300, ""), Map.of(0, new Survey.Range(0, 100)), Set.of(), true));
         plan(ALL);
         assertThat(actions(TierChange.Fill.class)).hasSize(1);
 
-        copies.add(new Survey.Copy(topic, copy("orders", ORDERS, 0, 300, ""), Map.of(0, 120L), Set.of(0), false));
+        copies.add(new Survey.Copy(
+                topic, copy("orders", ORDERS, 0, 300, ""), Map.of(0, new Survey.Range(0, 120)), Set.of(0), false));
         plan(ALL);
         assertThat(actions(TierChange.class)).isEmpty();
+    }
+
+    @Test
+    void onlyTheLongestCopyFillsALog() {
+        inPlace = true;
+        TopicImage topic = existing();
+        for (long end : List.of(300L, 350L, 200L)) {
+            copies.add(new Survey.Copy(
+                    topic, copy("orders", ORDERS, 0, end, ""), Map.of(0, new Survey.Range(0, 100)), Set.of(), false));
+        }
+
+        plan(ALL);
+
+        assertThat(actions(TierChange.Fill.class))
+                .extracting(fill -> fill.copy().end())
+                .containsExactly(350L);
+    }
+
+    @Test
+    void aFillThatWouldDeleteRecordsNeedsTheOperatorsWord() {
+        inPlace = true;
+        copies.add(new Survey.Copy(
+                existing(),
+                copy("orders", ORDERS, 200, 300, ""),
+                Map.of(0, new Survey.Range(0, 100)),
+                Set.of(),
+                false));
+
+        assertThat(plan(ALL)).contains("the log would lose its offsets 0 to 99");
+        assertThat(actions(TierChange.Fill.class)).isEmpty();
+        plan(WITH_LOSS);
+        assertThat(actions(TierChange.Fill.class)).hasSize(1);
+    }
+
+    @Test
+    void anotherCleanupPolicyHoldsTheFillUp() {
+        inPlace = true;
+        copies.add(new Survey.Copy(
+                existing(), copy("orders", ORDERS, 0, 300, ""), Map.of(0, new Survey.Range(0, 100)), Set.of(), false));
+        image = MetadataReplay.replay(image, policy("delete"));
+
+        assertThat(plan(ALL)).contains("ottla topic alter orders --config cleanup.policy=compact");
+    }
+
+    private static MetadataEvent policy(String value) {
+        return new MetadataEvent.ConfigChanged(ConfigResource.topic("orders"), "cleanup.policy", Optional.of(value));
     }
 
     @Test
@@ -265,8 +316,10 @@ class RestorePlanTest {
     void aLogWithOtherRecordsIsLeftAloneAndOneThatHasAllNeedsNoStep() {
         inPlace = true;
         TopicImage topic = existing();
-        copies.add(new Survey.Copy(topic, copy("orders", ORDERS, 0, 300, ""), Map.of(0, 120L), Set.of(0), false));
-        copies.add(new Survey.Copy(topic, copy("orders", ORDERS, 0, 100, ""), Map.of(0, 120L), Set.of(), false));
+        copies.add(new Survey.Copy(
+                topic, copy("orders", ORDERS, 0, 300, ""), Map.of(0, new Survey.Range(0, 120)), Set.of(0), false));
+        copies.add(new Survey.Copy(
+                topic, copy("orders", ORDERS, 0, 100, ""), Map.of(0, new Survey.Range(0, 120)), Set.of(), false));
 
         assertThat(plan(ALL))
                 .containsOnlyOnce("failed partition orders-0: its log has other records")

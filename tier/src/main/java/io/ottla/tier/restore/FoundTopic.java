@@ -188,4 +188,30 @@ public record FoundTopic(
                 .distinct()
                 .toList();
     }
+
+    /** Whether it ends later than another copy of its topic in some partition. */
+    public boolean goesBeyond(FoundTopic other) {
+        return partitions.stream()
+                .anyMatch(one -> one.pointer().hasRecords()
+                        && (one.partition() >= other.partitions.size()
+                                || one.pointer().end()
+                                        > other.partitions
+                                                .get(one.partition())
+                                                .pointer()
+                                                .next()));
+    }
+
+    /** Whether it is whole and longer than another copy, which was not written since. */
+    boolean continues(FoundTopic other) {
+        return wholeUntilMs() >= 0
+                && goesBeyond(other)
+                && !other.goesBeyond(this)
+                && other.partitions.stream()
+                        .allMatch(one -> !one.pointer().hasRecords()
+                                || one.pointer().lastEpoch()
+                                        <= partitions
+                                                .get(one.partition())
+                                                .pointer()
+                                                .lastEpoch());
+    }
 }

@@ -4,8 +4,12 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TieredTopic;
+import io.ottla.storage.EpochStart;
 import io.ottla.tier.format.Manifest;
+import io.ottla.tier.read.BackupRecords;
 import io.ottla.tier.read.Indexes;
+import io.ottla.tier.read.Loader;
 import io.ottla.tier.state.CopyRules;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,6 +25,17 @@ import java.util.Optional;
 public record KeptCopy(List<KeptCopy.Gap> gaps, boolean nowEncrypted) {
     /** Reads the manifests of the present copy. */
     public static KeptCopy of(FoundTopic kept, Indexes indexes, MetadataImage image) throws IOException {
+        TieredTopic tiered = image.tiers().topic(kept.topicId());
+        if (kept.isBackup() && tiered.enabled()) {
+            return new KeptCopy(
+                    kept.partitions().stream()
+                            .map(one -> tiered.pointer(one.partition()).next()
+                                            < one.pointer().end()
+                                    ? Gap.UNKNOWN
+                                    : Gap.NONE)
+                            .toList(),
+                    false);
+        }
         Optional<Copy> present = image.tiers()
                 .backup(kept.topicId())
                 .copy()
@@ -50,10 +65,31 @@ public record KeptCopy(List<KeptCopy.Gap> gaps, boolean nowEncrypted) {
                             name.isPresent()
                                     ? Optional.of(indexes.catalog(name.get()).manifest())
                                     : Optional.empty());
+            if (gap == Gap.OTHER_RECORDS
+                    && hasOnlyMarkersAfter(
+                            indexes, image.tiers().topic(present.get().id()).pointer(one.partition()), one.pointer())) {
+                gap = Gap.LATER_RECORDS;
+            }
             gaps.add(counts || gap == Gap.UNKNOWN ? gap : Gap.NONE);
         }
         return new KeptCopy(
                 gaps, kept.keyIds().isEmpty() && !present.get().keyId().isEmpty());
+    }
+
+    /** A load cuts such an end of the log. */
+    private static boolean hasOnlyMarkersAfter(Indexes indexes, TierPointer present, TierPointer former)
+            throws IOException {
+        Optional<EpochStart> later = indexes.catalog(present.manifest().orElseThrow()).manifest().epochs().stream()
+                .filter(start -> start.epoch() > former.lastEpoch())
+                .findFirst();
+        return present.end() < former.end()
+                && later.isPresent()
+                && new BackupRecords(
+                                new Loader(indexes),
+                                present,
+                                Math.max(present.start(), later.get().offset()))
+                        .next()
+                        .isEmpty();
     }
 
     /** Whether it has records that the topic lacks. */

@@ -119,11 +119,12 @@ public final class Restorer {
                 .toList());
     }
 
-    /** One for each name. Of the copies of one topic, that which is whole for the longest counts. */
+    /** One for each name. Of the copies of one topic, that which continues the others counts, or else that which is whole for the longest. */
     public List<FoundTopic> bestOf(List<FoundTopic> found) {
         Map<Uuid, FoundTopic> byId = new LinkedHashMap<>();
         found.forEach(topic -> byId.merge(topic.topicId(), topic, (one, other) -> {
-            boolean first = one.wholeUntilMs() >= other.wholeUntilMs();
+            boolean first =
+                    one.continues(other) || (!other.continues(one) && one.wholeUntilMs() >= other.wholeUntilMs());
             passedOver.accept((first ? other : one).folder(), "the store has a better copy of " + one.name());
             return first ? one : other;
         }));

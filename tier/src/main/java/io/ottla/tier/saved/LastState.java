@@ -18,11 +18,12 @@ import org.apache.kafka.common.Uuid;
 /**
  * What the last saved state had of a deleted topic. States are soon replaced, so the topic's folder keeps this.
  *
+ * @param savedMs of that state; 0 if no state names the folder
  * @param wholeMs the folder has all records from before this wall time; 0 if the state does not show that
  * @param groups with their offsets in this topic alone
  */
-public record LastState(long wholeMs, List<StatePart.Group> groups) {
-    private static final LastState NONE = new LastState(0, List.of());
+public record LastState(long savedMs, long wholeMs, List<StatePart.Group> groups) {
+    public static final LastState NONE = new LastState(0, 0, List.of());
 
     /** Of the newest state that names the folder with this id. */
     public static LastState find(SavedStates states, String storeId, Uuid id, Map<Integer, TierPointer> pointers)
@@ -54,7 +55,7 @@ public record LastState(long wholeMs, List<StatePart.Group> groups) {
                                             number,
                                             pointers.getOrDefault(number, TierPointer.NONE)
                                                     .next()));
-                    return new LastState(whole ? index.savedMs() : 0, groups);
+                    return new LastState(index.savedMs(), whole ? index.savedMs() : 0, groups);
                 }
             }
         } catch (StoreException failure) {

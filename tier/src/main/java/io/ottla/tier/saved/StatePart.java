@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /** One object of a saved state. It has entries of one kind. Tiered topics and the backup's entry are of the untiered ones' kind, so that older versions pass over them. */
@@ -28,7 +30,15 @@ public record StatePart(
     }
 
     /** Where the logs of a topic that the store has nothing of ended. Versions before 0.5.0 save only its name. */
-    public record Untiered(String name, List<Long> logEnds) {}
+    public record Untiered(String name, List<Long> logEnds) {
+        /** Whether a log is known to have lost records since. */
+        public boolean isAheadOf(Map<TopicPartition, Long> now) {
+            return IntStream.range(0, logEnds.size())
+                    .anyMatch(number -> logEnds.get(number) != Long.MAX_VALUE
+                            && logEnds.get(number)
+                                    > now.getOrDefault(new TopicPartition(name, number), Long.MAX_VALUE));
+        }
+    }
 
     /**
      * A topic in the store, where each of its partitions starts and ends in the store, and the folders that it has taken over.

@@ -76,10 +76,17 @@ public final class StateWriter {
 
     /** Adds a topic whose records are not in the store. */
     public void add(StatePart.Untiered topic) throws IOException {
-        StatePart part =
-                roomFor(StateIndex.Kind.UNTIERED_TOPICS, topic.toString().length());
-        part.untieredTopics().add(topic.name());
-        part.untieredEnds().add(topic);
+        roomFor(StateIndex.Kind.UNTIERED_TOPICS, topic.name().length())
+                .untieredTopics()
+                .add(topic.name());
+        addEnds(topic);
+    }
+
+    /** Adds only where the logs of a topic end. */
+    public void addEnds(StatePart.Untiered topic) throws IOException {
+        roomFor(StateIndex.Kind.UNTIERED_TOPICS, topic.toString().length())
+                .untieredEnds()
+                .add(topic);
     }
 
     private StatePart roomFor(StateIndex.Kind wanted, long size) throws IOException {

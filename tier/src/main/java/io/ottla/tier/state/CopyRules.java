@@ -22,7 +22,8 @@ public final class CopyRules {
 
     private static final int BYTES_PER_OVERHEAD = 1 << 20;
 
-    private static final Pattern REWRITTEN = Pattern.compile("(?i).*-placement|.*connect.*status|mm2-status\\..*");
+    private static final Pattern REWRITTEN =
+            Pattern.compile("(?i).*(connect.*|configs?)-placement|.*connect[-_.]status|mm2-status\\..*");
 
     private CopyRules() {}
 

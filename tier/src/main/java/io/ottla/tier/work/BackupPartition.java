@@ -67,6 +67,10 @@ final class BackupPartition {
         copying = null;
     }
 
+    boolean isCopying() {
+        return copying != null;
+    }
+
     void flush() {
         log().ifPresent(log -> flushTo = log.logEndOffset());
     }

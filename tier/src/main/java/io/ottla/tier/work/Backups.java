@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -19,6 +20,7 @@ final class Backups {
     private final Shared shared;
     private final WorkerHost host;
     private final Janitor janitor;
+    private final Consumer<String> flushTier;
     private final Map<TopicIdPartition, BackupPartition> led = new ConcurrentHashMap<>();
 
     private Map<Uuid, BackupTopic> topics = Map.of();
@@ -26,7 +28,8 @@ final class Backups {
     private BrokerSettings given;
     private volatile BackupSettings settings;
 
-    Backups(Shared shared, Janitor janitor) {
+    Backups(Shared shared, Janitor janitor, Consumer<String> flushTier) {
+        this.flushTier = flushTier;
         this.shared = shared;
         this.host = shared.host();
         this.janitor = janitor;
@@ -43,7 +46,12 @@ final class Backups {
         BackupPartition partition = led.get(id);
         BackupTopic topic = topics.get(id.topicId());
         if (partition != null && topic != null) {
+            boolean copied = partition.isCopying();
             partition.look(topic);
+            if (copied && topic.treatment() == BackupSettings.Treatment.TIERED) {
+                // The copy fills no log from now on, so the tier must not wait for a segment's end.
+                flushTier.accept(id.topic());
+            }
         }
     }
 

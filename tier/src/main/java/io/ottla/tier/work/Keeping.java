@@ -54,15 +54,18 @@ record Keeping(long sinceMs, Optional<FoundTopic> found, Optional<TieredTopic> c
                 || found.filter(one -> image.topics().topic(one.topicId()).isEmpty())
                         .isPresent();
         Retirement now = new Retirement(deleted ? Tombstone.Kept.DELETED : Tombstone.Kept.REPLACED, nowMs);
-        Optional<Retirement> noted = Retirement.of(indexes.store(), folder).filter(one -> one.why() == now.why());
+        Optional<Retirement> marked = Retirement.of(indexes.store(), folder).filter(one -> one.why() == now.why());
+        LastState last = known.isPresent()
+                ? LastState.NONE
+                : LastState.find(
+                        new SavedStates(indexes.store(), keys),
+                        image.tiers().storeId().orElse(""),
+                        id,
+                        tombstone.pointers());
+        // Older folders may have brought the copy into use again since an earlier mark.
+        Optional<Retirement> noted = marked.filter(one -> one.sinceMs() >= last.savedMs());
         if (noted.isEmpty() && indexes.otherOwner(folder).isEmpty()) {
-            byte[] content = replaced
-                    ? new byte[0]
-                    : TierCodec.encode(LastState.find(
-                            new SavedStates(indexes.store(), keys),
-                            image.tiers().storeId().orElse(""),
-                            id,
-                            tombstone.pointers()));
+            byte[] content = replaced ? new byte[0] : TierCodec.encode(last);
             indexes.store().put(now.key(folder), Content.of(content));
         }
         found = found.filter(any -> !deleted);

@@ -41,6 +41,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class TierWorker {
     private static final Logger LOG = LoggerFactory.getLogger(TierWorker.class);
+
+    /** A leader begins with a topic that has just become tiered within this time. */
+    private static final long FLUSH_AFTER_SWITCH_MS = 2_000;
+
     private static final long SLOW_TICK_MS = 1_000;
 
     /** While logs grow, so that a small disk is trimmed before it fills. */
@@ -92,7 +96,8 @@ public final class TierWorker {
         this.shared =
                 new Shared(host, binding, new StoreKeeper(host, binding, commits, tools.random()), commits, tools);
         this.janitor = new Janitor(shared);
-        this.backups = new Backups(shared, janitor);
+        this.backups = new Backups(
+                shared, janitor, topic -> host.after(FLUSH_AFTER_SWITCH_MS, () -> flush(Optional.of(topic))));
     }
 
     /** Does what is due. Returns the milliseconds until the next tick. */

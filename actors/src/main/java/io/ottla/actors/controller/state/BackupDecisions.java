@@ -7,6 +7,7 @@ import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.Recoveries;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.security.ScramKeys;
 import io.ottla.actors.metadata.security.SecurityEvent;
@@ -166,20 +167,26 @@ final class BackupDecisions {
         return events;
     }
 
-    /** A leader that an operator elects uncleanly takes what it lacks from its copy before it serves (safety rule D6). A mirror has its source. */
+    /** A leader that an operator elects uncleanly takes what it lacks from its copy before it serves (safety rule D6). A mirror has its source. The registry skips the ids that it may forget (D1). */
     static List<MetadataEvent> refills(MetadataImage image, List<PartitionChange> elections) {
         TiersImage tiers = image.tiers();
         List<TierEvent> loads = new ArrayList<>();
+        boolean skipsSchemaIds = false;
         for (PartitionChange election : elections) {
             TopicImage topic = image.topics().topic(election.topicId()).orElseThrow();
             int number = election.partition();
             PartitionImage before = topic.partition(number).orElseThrow();
+            skipsSchemaIds |=
+                    !before.hasLeader() && topic.name().equals("_schemas") && image.allows(Capability.SAFE_STARTS);
             if (!before.hasLeader()
                     && (before.emptied().contains(election.leader()) || image.allows(Capability.WHOLE_BACKUP))) {
                 refill(tiers, topic, number).ifPresent(loads::add);
             }
         }
-        return changed(loads);
+        return skipsSchemaIds
+                ? Stream.concat(changed(loads).stream(), Stream.of(Recoveries.withoutSchemas(image)))
+                        .toList()
+                : changed(loads);
     }
 
     private static Optional<TierEvent> refill(TiersImage tiers, TopicImage topic, int number) {

@@ -4,17 +4,28 @@ import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.admin.Partitions;
 import io.ottla.admin.Visibility;
+import io.ottla.admin.group.GroupPositions;
+import io.ottla.admin.group.PositionQuery;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /** Elects the leaders of partitions at an operator's request. */
@@ -69,7 +80,61 @@ public final class Elections {
 
     /** Gives each of these {@link #leaderless} partitions any running replica as its leader. See {@link #LOSS}. */
     public List<Outcome> unclean(List<TopicPartition> partitions) {
-        return elect(ElectionType.UNCLEAN, Set.copyOf(partitions));
+        List<Outcome> outcomes = elect(ElectionType.UNCLEAN, Set.copyOf(partitions));
+        Map<TopicPartition, String> problems = new HashMap<>();
+        List<TopicPartition> elected = outcomes.stream()
+                .filter(one -> one.problem() == null)
+                .map(one -> new TopicPartition(one.topic(), one.partition()))
+                .filter(one -> !Topic.isInternal(one.topic()))
+                .toList();
+        try {
+            if (!elected.isEmpty()) {
+                takeGroupsBack(elected);
+            }
+        } catch (AuthorizationException notOfThisCaller) {
+            return outcomes;
+        } catch (KafkaException failure) {
+            elected.forEach(one -> problems.put(
+                    one,
+                    "it has a leader, but groups may stand beyond its end and skip records; 'ottla group reset' takes them back: "
+                            + failure.getMessage()));
+        }
+        return outcomes.stream()
+                .map(one -> new Outcome(
+                        one.topic(),
+                        one.partition(),
+                        problems.getOrDefault(new TopicPartition(one.topic(), one.partition()), one.problem())))
+                .toList();
+    }
+
+    /** The offsets above a log's end go to new records. Members notice that by themselves, and a group without any would skip those. */
+    private void takeGroupsBack(List<TopicPartition> partitions) {
+        List<String> idle = result(
+                        admin.listGroups(ListGroupsOptions.forConsumerGroups().inGroupStates(Set.of(GroupState.EMPTY)))
+                                .all())
+                .stream()
+                .map(GroupListing::groupId)
+                .toList();
+        Map<String, Map<TopicPartition, Long>> positions = new HashMap<>();
+        new PositionQuery(admin)
+                .stable(idle, partitions)
+                .forEach((group, answer) -> positions.put(group, result(answer).numbers()));
+        Map<TopicPartition, OffsetSpec> read = positions.values().stream()
+                .flatMap(one -> one.keySet().stream())
+                .distinct()
+                .collect(Collectors.toMap(one -> one, _ -> OffsetSpec.latest()));
+        var ends = result(admin.listOffsets(read).all());
+        positions.forEach((group, offsets) -> {
+            Map<TopicPartition, OffsetAndMetadata> back = new HashMap<>();
+            ends.forEach((partition, end) -> {
+                if (offsets.getOrDefault(partition, 0L) > end.offset()) {
+                    back.put(partition, new OffsetAndMetadata(end.offset()));
+                }
+            });
+            if (!back.isEmpty()) {
+                result(GroupPositions.commit(admin, group, false, back));
+            }
+        });
     }
 
     private List<Outcome> elect(ElectionType type, @Nullable Set<TopicPartition> partitions) {
