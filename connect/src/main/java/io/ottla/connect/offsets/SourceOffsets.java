@@ -86,6 +86,13 @@ public final class SourceOffsets implements OffsetStorageReader, AutoCloseable {
         return found;
     }
 
+    /** Whether the plugin has read offsets since the last {@link #takeRead}. */
+    public boolean wereRead() {
+        synchronized (lastRead) {
+            return !lastRead.isEmpty();
+        }
+    }
+
     /** Hands over the offsets that the plugin has read since the last call. A partition without one has null. */
     public void takeRead(BiConsumer<Map<String, ?>, Map<String, ?>> taker) {
         synchronized (lastRead) {

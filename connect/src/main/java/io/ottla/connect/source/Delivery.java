@@ -49,6 +49,14 @@ interface Delivery {
     /** Takes the records of a poll, before the first of them is sent or rejected. There may be none. */
     void polled(List<SourceRecord> records);
 
+    /** The plugin has asked for a retry, and may read its stored offsets before it returns further records. */
+    default void retrying() {}
+
+    /** Whether polled records wait for the end of their offset before they are written. */
+    default boolean holdsRecords() {
+        return false;
+    }
+
     /** Takes the next polled record with its serialized form, which is null if a transform dropped it. */
     void send(SourceRecord source, @Nullable ProducerRecord<byte[], byte[]> record);
     /** Takes the next polled record, which failed. */

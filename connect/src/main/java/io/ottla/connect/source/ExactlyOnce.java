@@ -64,7 +64,6 @@ final class ExactlyOnce implements Delivery {
     /** From the watcher; the task's thread throws it. */
     private @Nullable Throwable failure;
 
-    private long pausedMs = Long.MIN_VALUE;
     private long committedMs = PluginTimer.nowMs();
 
     private record Sent(
@@ -114,7 +113,7 @@ final class ExactlyOnce implements Delivery {
             progress.rest();
             tickets.forEach(progress::split);
         }
-        held.polled(tickets);
+        held.polled(tickets, PluginTimer.nowMs());
         if (open.isEmpty()) {
             // This poll may have ended a shared offset, or shown that a committed one has further records.
             Map<Map<String, ?>, Map<String, ?>> changed = progress.take();
@@ -124,6 +123,20 @@ final class ExactlyOnce implements Delivery {
                 commitTransaction(changed);
             }
         }
+    }
+
+    @Override
+    public synchronized void retrying() {
+        throwFailure();
+        held.retrying();
+        if (!taskDecides && !open.isEmpty()) {
+            commit();
+        }
+    }
+
+    @Override
+    public synchronized boolean holdsRecords() {
+        return !held.isEmpty();
     }
 
     @Override
@@ -157,11 +170,10 @@ final class ExactlyOnce implements Delivery {
                 PluginTimer.nowMs());
     }
 
-    /** A pause does not count as waiting, because the plugin is not asked for the rest of its records. */
     private synchronized void writeOverdue() {
         long limitMs = PluginTimer.nowMs()
                 - Math.min(MAX_HOLD_MS, scope.worker().commitTimeout().toMillis());
-        if (watcher.isShutdown() || scope.control().isPaused() || pausedMs > limitMs || !held.waitsSince(limitMs)) {
+        if (watcher.isShutdown() || scope.control().isPaused() || !held.waitsSince(limitMs)) {
             return;
         }
         try {
@@ -187,7 +199,7 @@ final class ExactlyOnce implements Delivery {
     public synchronized void endBatch() {
         throwFailure();
         if (scope.control().isPaused()) {
-            pausedMs = PluginTimer.nowMs();
+            held.paused(PluginTimer.nowMs());
         }
         held.writeWholeGroups();
         long elapsed = PluginTimer.nowMs() - committedMs;

@@ -23,6 +23,8 @@ final class HeldRecords {
 
     private int writable;
     private long bytes;
+    private long pausedMs = Long.MIN_VALUE;
+    private boolean retrying;
 
     private record Held(Consumer<Ticket<Map<String, ?>, Map<String, ?>>> write, long bytes, long sinceMs) {}
 
@@ -31,7 +33,11 @@ final class HeldRecords {
     }
 
     /** Takes the tickets of a poll. */
-    void polled(List<Ticket<Map<String, ?>, Map<String, ?>>> polled) {
+    void polled(List<Ticket<Map<String, ?>, Map<String, ?>>> polled, long nowMs) {
+        if (retrying) {
+            retrying = false;
+            paused(nowMs);
+        }
         tickets.addAll(polled);
         writable = progress.countWholeGroups(tickets);
     }
@@ -63,8 +69,25 @@ final class HeldRecords {
         writeWholeGroups();
     }
 
+    /** A pause does not count as waiting, because the plugin is not asked for the rest of its records. */
+    void paused(long nowMs) {
+        pausedMs = nowMs;
+    }
+
+    /** Nor does the time from a retry to the next records, because the plugin may return the held ones again. */
+    void retrying() {
+        retrying = true;
+    }
+
+    boolean isEmpty() {
+        return tickets.isEmpty();
+    }
+
     /** Whether a record has waited since this time. */
     boolean waitsSince(long timeMs) {
-        return !converted.isEmpty() && converted.element().sinceMs() <= timeMs;
+        return !retrying
+                && pausedMs <= timeMs
+                && !converted.isEmpty()
+                && converted.element().sinceMs() <= timeMs;
     }
 }

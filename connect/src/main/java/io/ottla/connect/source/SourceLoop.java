@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.ottla.connect.definition.BrokerCalls;
 import io.ottla.connect.offsets.OffsetTopic;
 import io.ottla.connect.offsets.SourceOffsets;
+import io.ottla.connect.offsets.state.AfterRetry;
 import io.ottla.connect.pipeline.Converters;
 import io.ottla.connect.pipeline.FailedRecords;
 import io.ottla.connect.pipeline.RecordFailure;
@@ -40,7 +41,7 @@ public final class SourceLoop {
     private final SourceOffsets offsets;
     private final SourceTask task;
 
-    /** The plugin has asked for a retry since its last record. Its empty polls then do not show that it has nothing more. */
+    /** The plugin has asked for a retry since its last record. */
     private boolean recovering;
 
     private record Context(
@@ -124,7 +125,7 @@ public final class SourceLoop {
                 if (scope.announce(control.isPaused())) {
                     control.await(500);
                 } else {
-                    poll().ifPresent(polled -> pass(polled, delivery));
+                    poll().ifPresentOrElse(polled -> pass(polled, delivery), delivery::retrying);
                 }
                 delivery.endBatch();
             }
@@ -135,7 +136,14 @@ public final class SourceLoop {
     }
 
     private void pass(List<SourceRecord> polled, Delivery delivery) {
-        recovering &= polled.isEmpty();
+        if (recovering) {
+            recovering = switch (AfterRetry.of(
+                    polled.isEmpty(), delivery.holdsRecords(), offsets.wereRead(), scope.mayRest())) {
+                case WAIT -> true;
+                case GO_ON -> false;
+                case RESTART -> throw new RunControl.Stopped();
+            };
+        }
         if (!recovering) {
             delivery.polled(polled);
         }

@@ -6,7 +6,7 @@ import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
 
 /** The requests and resources of a run, as its task's loop sees them. */
 public interface RunControl {
-    /** Unwinds a run that is stopped while it waits to retry a record. It is not a failure. */
+    /** Unwinds a run in the middle of its work. It is not a failure. Unless the task is stopping, its next run follows. */
     final class Stopped extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }

@@ -192,7 +192,8 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
             return Behaviors.stopped();
         }
         if (trace == null) {
-            // The task could not confirm its ownership. The node withdraws it if it has really moved.
+            // The task must go back to its stored offset, or could not confirm its ownership. The node withdraws one
+            // that has moved.
             timers.startSingleTimer(Signal.RESTART, OWNERSHIP_RETRY);
             return enter(Status.State.UNASSIGNED);
         }

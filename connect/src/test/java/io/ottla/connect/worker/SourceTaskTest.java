@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.connect.definition.ClientFactory;
+import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.task.TaskListener;
 import io.ottla.connect.task.TaskSpec;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,9 +22,17 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -37,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Timeout(60)
 class SourceTaskTest implements ClientFactory, TaskListener {
+    private static final TopicPartition OFFSETS = new TopicPartition("connect-offsets", 0);
     private static final ThreadLocal<SourceTaskTest> TEST = new ThreadLocal<>();
 
     private final List<MockProducer<byte[], byte[]>> producers = new CopyOnWriteArrayList<>();
@@ -60,11 +72,54 @@ class SourceTaskTest implements ClientFactory, TaskListener {
         "1 2 2||fail, 1 @1 2 2 @2",
         "1 1||1|fail, 1 1 @1",
         "1 2 2|retry||fail, 1 @1",
+        "1 2 2|retry|2 3|fail, 1 @1 2 2 2 @2",
+        "1|retry|2|retry|3|fail, 1 2 @2 3 @3",
+        "1 2|retry|read|3|fail, 1 2 @2 3 @3",
         "1 2|2|fail, 1 2 @2 @1",
         "- -|fail, - - @"
     })
     void aTransactionEndsBetweenTwoOffsets(String script, String result) {
         assertThat(run(script)).isEqualTo(result);
+    }
+
+    @Test
+    void aPluginThatGoesBackToItsStoredOffsetAfterARetryRepeatsNoRecord() {
+        for (int seed = 0; seed < 20; seed++) {
+            Random random = new Random(seed);
+            List<Integer> source = new ArrayList<>(List.of(1, 1));
+            for (int count = random.nextInt(20); count > 0; count--) {
+                source.add(source.getLast() + random.nextInt(2));
+            }
+            int held = source.getLast();
+            String before = source.stream()
+                    .map(offset -> (random.nextBoolean() ? "|" : " ") + offset)
+                    .collect(Collectors.joining())
+                    .substring(1);
+
+            String result = run(before + "|retry|read|" + held + " " + (held + 1) + "|stop");
+
+            assertThat(Stream.of(result.split(" "))
+                            .filter(one -> one.matches("\\d+"))
+                            .map(Integer::valueOf))
+                    .as("seed %d", seed)
+                    .containsExactlyElementsOf(
+                            source.stream().filter(offset -> offset < held).toList());
+            assertThat(result).as("seed %d", seed).endsWith(held == 1 ? "" : "@" + (held - 1));
+        }
+    }
+
+    @Test
+    void aRetryCommitsTheOpenTransactionBeforeThePluginReadsItsOffset() {
+        config.put("transaction.boundary", "interval");
+
+        assertThat(run("1 2|retry|fail")).isEqualTo("1 2 @2");
+    }
+
+    @Test
+    void aTaskThatStaysSilentAfterARetryRestartsToReadItsHeldRecordsAgain() {
+        worker.put(HostSettings.STALL_MS, "1");
+
+        assertThat(run("1 2 2|retry||3|stop")).isEqualTo("1 @1");
     }
 
     @Test
@@ -134,6 +189,7 @@ class SourceTaskTest implements ClientFactory, TaskListener {
     private String run(String script) {
         TEST.set(this);
         producers.clear();
+        polls.clear();
         polls.addAll(List.of(script.split("\\|")));
         try (PluginHost host = new PluginHost(worker, this)) {
             task = host.task(new TaskSpec("c", 0, config, Map.of("task.class", Scripted.class.getName())), this);
@@ -158,8 +214,23 @@ class SourceTaskTest implements ClientFactory, TaskListener {
     }
 
     @Override
+    public Consumer<byte[], byte[]> consumer(Map<String, String> settings) {
+        var consumer = new MockConsumer<byte[], byte[]>("earliest");
+        consumer.updatePartitions(
+                OFFSETS.topic(), List.of(new PartitionInfo(OFFSETS.topic(), 0, null, new Node[0], new Node[0])));
+        consumer.updateBeginningOffsets(Map.of(OFFSETS, 0L));
+        return consumer;
+    }
+
+    @Override
     public Admin admin(Map<String, String> settings) {
-        return SinkTaskTest.adminWithAllTopics();
+        var empty = KafkaFuture.completedFuture(new ListOffsetsResultInfo(0, -1, Optional.empty()));
+        return settings.get("client.id").endsWith("-offsets")
+                ? (Admin) Proxy.newProxyInstance(
+                        Admin.class.getClassLoader(),
+                        new Class<?>[] {Admin.class},
+                        (admin, method, arguments) -> new ListOffsetsResult(Map.of(OFFSETS, empty)))
+                : SinkTaskTest.adminWithAllTopics();
     }
 
     @Override
@@ -195,7 +266,10 @@ class SourceTaskTest implements ClientFactory, TaskListener {
                 written.acquireUninterruptibly(polled);
                 step = test.polls.remove();
             }
-            if (step.equals("fail")) {
+            if (step.equals("read")) {
+                var _ = context.offsetStorageReader().offset(Map.of());
+                return List.of();
+            } else if (step.equals("fail")) {
                 throw new ConnectException("planned");
             } else if (step.equals("retry")) {
                 throw new RetriableException("busy");
