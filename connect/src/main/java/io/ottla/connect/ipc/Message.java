@@ -63,8 +63,14 @@ public sealed interface Message extends PipeMessage {
             Map<String, Map<String, Double>> metrics,
             @Nullable Activity activity) implements Message {}
 
-    /** A unit has stopped or was abandoned. */
-    record Released(Unit unit) implements Message {}
+    /** A unit has stopped, or was abandoned and can overwrite nothing. */
+    record Released(Unit unit) implements Message {
+        /** A worker exits if the thread of a sink task has not ended so long after it was abandoned. */
+        public static final int SINK_WAIT_SECONDS = 60;
+
+        /** The exit code of that worker. */
+        public static final int BLOCKED_EXIT_CODE = 6;
+    }
 
     /** A connector has generated its tasks. */
     record TaskConfigs(String connector, long version, List<Map<String, String>> configs) implements Message {}

@@ -84,10 +84,11 @@ public final class Coordinator {
         this.workers = workers;
         keptPlugins =
                 new KeptPlugins(abilities, unit -> internalTopics.placement().lastRestart(unit));
-        transactional = connector -> settings.isExactlyOnce()
-                && !abilities.plugins().type(connector.config()).equals("sink");
+        Predicate<StoredConnector> isSink =
+                connector -> abilities.plugins().type(connector.config()).equals("sink");
+        transactional = connector -> settings.isExactlyOnce() && !isSink.test(connector);
         // A node may need a session to learn of new tasks, and another to say that its former ones have ended.
-        gate = new GenerationGate(settings.stopTimeoutMs() + 2L * settings.sessionTimeoutMs());
+        gate = new GenerationGate(settings.stopTimeoutMs() + 2L * settings.sessionTimeoutMs(), isSink);
         generations = new TaskGenerations(internalTopics, workers, signing.signatures(), transactional);
     }
 

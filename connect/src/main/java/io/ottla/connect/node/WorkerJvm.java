@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One run of a worker process, and what it has reported. */
 final class WorkerJvm {
-    /** The exit codes after SIGHUP, SIGINT, SIGKILL and SIGTERM, and after the node's silence. No plugin is to blame for them. */
-    private static final Set<Integer> KILLED = Set.of(129, 130, 137, 143, Message.Lease.SILENCE_EXIT_CODE);
+    /** The exit codes after SIGHUP, SIGINT, SIGKILL and SIGTERM, after the node's silence and for a blocked sink. They isolate no connector. */
+    private static final Set<Integer> KILLED =
+            Set.of(129, 130, 137, 143, Message.Lease.SILENCE_EXIT_CODE, Message.Released.BLOCKED_EXIT_CODE);
 
     private static final long EXIT_MARGIN_MS = 2_000;
     private static final long LEASE_EVERY_MS = 1_000;
@@ -104,6 +105,9 @@ final class WorkerJvm {
         if (child.exitCode() == Message.Lease.SILENCE_EXIT_CODE) {
             return "The worker process has ended its tasks, because its node was silent for "
                     + Message.Lease.SILENCE_SECONDS + " s";
+        }
+        if (child.exitCode() == Message.Released.BLOCKED_EXIT_CODE) {
+            return "The worker process has restarted to end a sink task that did not stop; the node's log names it";
         }
 
         String blame =

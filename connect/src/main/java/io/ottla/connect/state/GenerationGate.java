@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Keeps a connector's new tasks from starting until its former tasks have ended on all nodes. A new task may get a source
@@ -14,6 +15,7 @@ import java.util.TreeSet;
  */
 public final class GenerationGate {
     private final long timeoutMs;
+    private final Predicate<StoredConnector> isSink;
     private final Map<String, Gate> gates = new HashMap<>();
 
     /**
@@ -26,8 +28,9 @@ public final class GenerationGate {
 
     private record Gate(long generation, long sinceMs, boolean open) {}
 
-    /** New tasks wait at most this long. */
-    public GenerationGate(long timeoutMs) {
+    /** New tasks wait at most this long, unless a sink's former task is known to run. Its worker ends that, by exiting if it must. */
+    public GenerationGate(long timeoutMs, Predicate<StoredConnector> isSink) {
+        this.isSink = isSink;
         this.timeoutMs = timeoutMs;
     }
 
@@ -50,12 +53,11 @@ public final class GenerationGate {
             if (gate == null || gate.generation() != generation) {
                 gate = new Gate(generation, nowMs, false);
             }
+            boolean formerRuns = ending.contains(name)
+                    || others.stream().anyMatch(other -> other.ending().contains(name));
             boolean open = gate.open()
-                    || nowMs - gate.sinceMs() >= timeoutMs
-                    || (!ending.contains(name)
-                            && others.stream()
-                                    .allMatch(other -> other.newest() >= generation
-                                            && !other.ending().contains(name)));
+                    || (nowMs - gate.sinceMs() >= timeoutMs && !(formerRuns && isSink.test(connector)))
+                    || (!formerRuns && others.stream().allMatch(other -> other.newest() >= generation));
             gates.put(name, new Gate(generation, gate.sinceMs(), open));
             if (open) {
                 ending.remove(name);

@@ -62,6 +62,13 @@ final class HostedTask extends ControlledRun implements TaskRun {
         return started != null && !started.equals(definition.get().config());
     }
 
+    /** Nothing fences a sink at its target. One that is still starting has no records, and gets none once it is stopped. */
+    @Override
+    public boolean mayOverwrite() {
+        String call = timer().current();
+        return sink && !"load".equals(call) && !"start".equals(call);
+    }
+
     @Override
     public TaskReport report() {
         return memory.meter().report(timer(), sink);

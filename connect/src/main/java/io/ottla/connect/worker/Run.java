@@ -12,6 +12,10 @@ interface Run {
     void stop();
     /** Ends writes, offset commits and listener calls, and interrupts the plugin. */
     void abandon();
+    /** Whether the plugin may still overwrite what a successor writes, even after {@link #abandon}. */
+    default boolean mayOverwrite() {
+        return false;
+    }
     /** The plugin's version. */
     String version();
 }

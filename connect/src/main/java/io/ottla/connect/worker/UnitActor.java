@@ -42,6 +42,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
         RESUME,
         STOP,
         STOP_TIMED_OUT,
+        END_PROCESS,
         ABANDON,
         RESTART,
         CHECK_SECRETS,
@@ -52,9 +53,19 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
 
     private record Ended(@Nullable String trace, Optional<String> cause) implements Command {}
 
-    /** What all units of a worker share. Each takes its entry out of {@code earlierRuns}. */
+    /**
+     * What all units of a worker share. Each takes its entry out of {@code earlierRuns}.
+     *
+     * @param sinkWait how long an abandoned sink task may take to end
+     * @param endProcess stops the other units and exits; must not block
+     */
     record Environment(
-            Message.Start settings, RunFactory runs, Consumer<Message> node, Map<Unit, Message.Runs> earlierRuns) {}
+            Message.Start settings,
+            RunFactory runs,
+            Consumer<Message> node,
+            Map<Unit, Message.Runs> earlierRuns,
+            Duration sinkWait,
+            Runnable endProcess) {}
 
     private final TimerScheduler<Command> timers;
     private final Environment environment;
@@ -141,7 +152,8 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
                 }
                 yield this;
             }
-            case STOP_TIMED_OUT -> Behaviors.stopped();
+            case STOP_TIMED_OUT -> onStopTimedOut();
+            case END_PROCESS -> endProcess();
             case RESTART -> start(Status.State.RESTARTING);
             case CHECK_SECRETS -> checkSecrets();
             case REPORT -> report();
@@ -253,6 +265,29 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
         stopping = true;
         timers.startSingleTimer(
                 Signal.STOP_TIMED_OUT, Duration.ofMillis(environment.settings().stopTimeoutMs()));
+        return this;
+    }
+
+    /** The unit is released when this actor ends. Until then no successor starts, on any node. */
+    private Behavior<Command> onStopTimedOut() {
+        if (run == null || !run.mayOverwrite()) {
+            return Behaviors.stopped();
+        }
+        run.abandon();
+        log.warn(
+                "{} did not stop within {} ms and may still write; its successor waits, and the worker process restarts unless it ends within {} s",
+                assignment.unit().key(),
+                environment.settings().stopTimeoutMs(),
+                environment.sinkWait().toSeconds());
+        timers.startSingleTimer(Signal.END_PROCESS, environment.sinkWait());
+        return this;
+    }
+
+    private Behavior<Command> endProcess() {
+        log.warn(
+                "{} is still blocked in its plugin; the worker process restarts",
+                assignment.unit().key());
+        environment.endProcess().run();
         return this;
     }
 

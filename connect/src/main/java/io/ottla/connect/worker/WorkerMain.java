@@ -10,6 +10,7 @@ import io.ottla.parts.worker.Pipe;
 import io.ottla.parts.worker.PipeMessage;
 import io.ottla.parts.worker.Threads;
 import java.net.URLConnection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public final class WorkerMain {
     private final NodeSilence silence = new NodeSilence();
     private final Set<Unit> crashed = ConcurrentHashMap.newKeySet();
     private final Map<Unit, Message.Runs> earlierRuns = new ConcurrentHashMap<>();
-    private @Nullable Started started;
+    private volatile @Nullable Started started;
     private boolean stopRequested;
 
     private record Started(
@@ -112,7 +113,12 @@ public final class WorkerMain {
         Threads.daemon("connect-beans", () -> PluginBeans.report(node)).start();
         ActorSystem<Supervisor.Command> system = ActorSystem.create(
                 Supervisor.create(new UnitActor.Environment(
-                        settings, new PluginRunFactory(host, node, memory, leases, crashed), this::send, earlierRuns)),
+                        settings,
+                        new PluginRunFactory(host, node, memory, leases, crashed),
+                        this::send,
+                        earlierRuns,
+                        Duration.ofSeconds(Message.Released.SINK_WAIT_SECONDS),
+                        this::exitForBlockedSink)),
                 "connect",
                 ConfigFactory.load("connect-worker"));
         Started worker = new Started(host, system, new Invocations(host, node), settings.stopTimeoutMs());
@@ -131,6 +137,15 @@ public final class WorkerMain {
         worker.system().tell(new Supervisor.Abandon(lost));
         worker.stop();
         Runtime.getRuntime().halt(Message.Lease.SILENCE_EXIT_CODE);
+    }
+
+    /** Only the end of the process ends a thread that ignores its interrupt. The other tasks commit first. */
+    private void exitForBlockedSink() {
+        Threads.daemon("connect-exit", () -> {
+                    Optional.ofNullable(started).ifPresent(Started::stop);
+                    Runtime.getRuntime().halt(Message.Released.BLOCKED_EXIT_CODE);
+                })
+                .start();
     }
 
     private void send(Message message) {

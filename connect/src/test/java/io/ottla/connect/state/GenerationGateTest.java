@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class GenerationGateTest {
     private static final Unit TASK = new Unit("c", 1);
 
-    private final GenerationGate gate = new GenerationGate(1_000);
+    private boolean isSink;
+    private final GenerationGate gate = new GenerationGate(1_000, _ -> isSink);
     private final Placement other = new Placement("other", 10);
     private final Placement self = new Placement("self", 10);
 
@@ -24,7 +25,7 @@ class GenerationGateTest {
 
     @Test
     void newTasksWaitUntilOtherNodesHaveReadThemAndEndedTheFormerOnes() {
-        GenerationGate theirs = new GenerationGate(1_000);
+        GenerationGate theirs = new GenerationGate(1_000, _ -> isSink);
         hear(theirs.advance(connectors(5), Set.of(), List.of(), 0));
         assertThat(admits(9, Set.of(), 0)).isFalse();
         hear(theirs.advance(connectors(9), Set.of(new Unit("c", 0)), List.of(), 0));
@@ -42,6 +43,19 @@ class GenerationGateTest {
         assertThat(admits(9, Set.of(), 1_000)).isTrue();
         self.apply(1, other.heartbeat());
         assertThat(admits(12, Set.of(), 1_000)).isTrue();
+    }
+
+    @Test
+    void theNewTasksOfASinkWaitAsLongAsAFormerOneRunsOnAnyNode() {
+        isSink = true;
+        assertThat(admits(9, Set.of(TASK), 0)).isFalse();
+        assertThat(admits(9, Set.of(TASK), 60_000)).isFalse();
+        hear(new GenerationGate.Outlook(9, Set.of("c")));
+        assertThat(admits(9, Set.of(), 60_000)).isFalse();
+        hear(new GenerationGate.Outlook(5, Set.of()));
+        assertThat(admits(9, Set.of(), 60_000))
+                .as("a node that lags is not awaited")
+                .isTrue();
     }
 
     private void hear(GenerationGate.Outlook outlook) {

@@ -129,6 +129,16 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     }
 
     @Test
+    void aSinkThatHasRecordsMayOverwriteItsSuccessor() {
+        List<Boolean> answers = new ArrayList<>();
+        prepare = run -> answers.add(run.mayOverwrite());
+        leaseRefusals = 1;
+        withoutLease = () -> answers.add(task.mayOverwrite());
+        run("'a'");
+        assertThat(answers).containsExactly(false, true);
+    }
+
+    @Test
     void taskContinuesWhenItsLeaseReturns() {
         leaseRefusals = 3;
         List<TaskReport> reports = new ArrayList<>();

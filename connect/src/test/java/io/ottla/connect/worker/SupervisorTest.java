@@ -25,10 +25,13 @@ class SupervisorTest {
 
     private final BlockingQueue<Attempt> started = new LinkedBlockingQueue<>();
     private final BlockingQueue<Message> sent = new LinkedBlockingQueue<>();
+    private final CompletableFuture<String> processEnd = new CompletableFuture<>();
+    private volatile boolean isSink;
 
-    /** A plugin that ignores stop. */
+    /** A plugin that ignores stop. A sink ignores its interrupt too. */
     private final class Attempt implements Run {
         final CompletableFuture<String> end = new CompletableFuture<>();
+        final CompletableFuture<String> interrupt = new CompletableFuture<>();
 
         @Override
         public void run() {
@@ -47,7 +50,12 @@ class SupervisorTest {
 
         @Override
         public void abandon() {
-            end.complete("abandoned");
+            (isSink ? interrupt : end).complete("abandoned");
+        }
+
+        @Override
+        public boolean mayOverwrite() {
+            return isSink;
         }
 
         @Override
@@ -88,12 +96,32 @@ class SupervisorTest {
         assertThat(blocked.end).isCompletedWithValue("abandoned");
     }
 
+    @Test
+    void aBlockedSinkIsReleasedOnlyWhenItsThreadOrItsProcessEnds() throws InterruptedException {
+        isSink = true;
+        ActorRef<Supervisor.Command> supervisor = spawn(0);
+        supervisor.tell(assign(1));
+        Attempt blocked = next();
+        supervisor.tell(assign(2));
+
+        assertThat(processEnd).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(blocked.interrupt).isDone();
+        assertThat(sent).noneMatch(Message.Released.class::isInstance);
+        assertThat(started).isEmpty();
+
+        blocked.end.complete("returned");
+        next().end.complete("done");
+        assertThat(sent).contains(new Message.Released(new Unit("c", 0)));
+    }
+
     private ActorRef<Supervisor.Command> spawn(long backoffMs) {
         return KIT.spawn(Supervisor.create(new UnitActor.Environment(
                 new Message.Start(Map.of(), backoffMs, 10, 10),
                 (assignment, onState) -> new Attempt(),
                 sent::add,
-                new ConcurrentHashMap<>())));
+                new ConcurrentHashMap<>(),
+                Duration.ofMillis(10),
+                () -> processEnd.complete("ended"))));
     }
 
     private Attempt next() throws InterruptedException {

@@ -306,7 +306,7 @@ class ConnectorsIT {
                 assertThat(api.status("tasks").at("/connector/trace").asText()).contains("10000 tasks", "faulty.jar"));
     }
 
-    /** The sink blocks in put because nobody reads its pipe. */
+    /** The sink blocks in put while its pipe is open and nobody reads it. Its successor waits for that call. */
     @Test
     @SuppressWarnings("try") // the pipe only has to be open
     void showsAndReplacesTasksThatBlockInPollPutAndStop() throws IOException {
@@ -334,9 +334,11 @@ class ConnectorsIT {
                     .forEach(name -> api.expect(204, "POST", "/connectors/" + name + "/tasks/0/restart", Map.of()));
             await().until(() -> faulty.values().contains("healthy"));
             successor.awaitTopic("a");
-            piped.awaitSink("x".repeat(200_000));
-            List.of("block", "put", "stop").forEach(api::awaitHealthy);
+            assertThat(Path.of(piped.file() + ".out")).doesNotExist();
+            api.awaitStall("put", "has not returned from put");
         }
+        piped.awaitSink("x".repeat(200_000));
+        List.of("block", "put", "stop").forEach(api::awaitHealthy);
     }
 
     @Test
