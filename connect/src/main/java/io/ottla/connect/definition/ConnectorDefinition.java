@@ -160,11 +160,12 @@ public record ConnectorDefinition(
         settings.remove("transactional.id");
         return settings;
     }
-    /** The settings of a consumer. */
+    /** The settings of a consumer. By default it skips aborted records, which an exactly-once source writes again. */
     public Map<String, String> consumerSettings(String clientId) {
         Map<String, String> settings = client("consumer", clientId);
         settings.putIfAbsent("group.id", "connect-" + name);
         settings.putIfAbsent("auto.offset.reset", "earliest");
+        settings.putIfAbsent("isolation.level", "read_committed");
         return settings;
     }
     /** The settings of an admin client. */

@@ -66,9 +66,11 @@ record SinkLag(
                     .anyMatch(topic -> lacksLeader(topic, partitions))) {
                 return LEADERLESS;
             }
+            Set<TopicPartition> paused = consumer.paused();
             Map<TopicPartition, Long> ends =
-                    asker.endOffsets(arriving && !committedOnly ? consumer.paused() : partitions, TIMEOUT);
+                    asker.endOffsets(arriving && !committedOnly ? paused : partitions, TIMEOUT);
             Map<TopicPartition, Long> withheld = new HashMap<>();
+            long withheldRecords = 0;
             long total = 0;
             for (TopicPartition partition : partitions) {
                 Long end = ends.get(partition);
@@ -79,11 +81,16 @@ record SinkLag(
                     return UNKNOWN;
                 }
                 total += lag;
-                if (committedOnly && lag > 0 && consumer.currentLag(partition).orElse(UNKNOWN) == 0) {
+                // A paused partition is not fetched, so the consumer's last stable offset is outdated.
+                if (committedOnly
+                        && lag > 0
+                        && consumer.currentLag(partition).orElse(UNKNOWN) == 0
+                        && !paused.contains(partition)) {
+                    withheldRecords += lag;
                     withheld.put(partition, consumer.position(partition, TIMEOUT));
                 }
             }
-            transactions.waitsAt(withheld, PluginTimer.nowMs());
+            transactions.waitsAt(withheld, withheldRecords, PluginTimer.nowMs());
             return total;
         } catch (TimeoutException unreachable) {
             return UNKNOWN;

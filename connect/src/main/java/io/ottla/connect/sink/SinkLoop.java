@@ -219,15 +219,13 @@ public final class SinkLoop {
         long nowMs = PluginTimer.nowMs();
         partlyBlocked = unfetched == SinkLag.LEADERLESS
                 || partitions.isCircling()
-                || lags.transactions()
-                        .since(nowMs - scope.connector().stallMs() / 2)
-                        .isPresent();
+                || lags.transactions().hangs(nowMs);
         long lag =
                 unfetched < 0 ? SinkLag.UNKNOWN : unfetched + partitions.batch().size();
         scope.meter().lag(lag);
         scope.meter().uncommitted(partitions.uncommitted());
         arriving = false;
-        caughtUp = lag == 0 && !partitions.isCircling();
+        caughtUp = lags.transactions().isCaughtUp(lag, nowMs) && !partitions.isCircling();
         if (!partitions.hasShare()) {
             scope.pulse().waitsFor("it has no partitions from its consumer group; check that its topics exist");
         } else if (partitions.isCircling()) {
@@ -238,7 +236,7 @@ public final class SinkLoop {
             scope.pulse()
                     .waitsFor(
                             context.paused.isEmpty()
-                                    ? lags.transactions().since(nowMs).orElse("it has lag, but gets no records")
+                                    ? lags.transactions().oldest().orElse("it has lag, but gets no records")
                                     : "the plugin has paused its partitions");
         }
     }

@@ -47,6 +47,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The sink loop and its dead letters, with mock clients. A record's value tells the task what to do. */
 @Timeout(60)
@@ -238,6 +240,42 @@ class SinkTaskTest implements ClientFactory, TaskListener {
         assertThat(lags.get(0)).contains("lag=70");
         assertThat(commits).containsExactly(1L);
         assertThat(asker.closed()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', '', read_committed",
+        "read_uncommitted, '', read_uncommitted",
+        "'', read_uncommitted, read_uncommitted"
+    })
+    void aSinkReadsCommittedRecordsUnlessASettingSaysOtherwise(String ofWorker, String ofConnector, String level) {
+        if (!ofConnector.isEmpty()) {
+            config.put("consumer.override.isolation.level", ofConnector);
+        }
+        onConsumer = settings -> {
+            throw new IllegalStateException(settings.get("isolation.level"));
+        };
+        try (PluginHost host =
+                new PluginHost(ofWorker.isEmpty() ? Map.of() : Map.of("consumer.isolation.level", ofWorker), this)) {
+            TaskRun run = host.task(new TaskSpec("c", 0, config, Map.of("task.class", DemoTask.class.getName())), this);
+            assertThatThrownBy(run::run).hasMessage(level);
+        }
+    }
+
+    @Test
+    void aSinkBehindAnOpenTransactionIsIdle() {
+        config.put("consumer.override.isolation.level", "read_committed");
+        asker.updateEndOffsets(Map.of(PARTITION, 70L));
+        List<TaskReport> reports = new ArrayList<>();
+        arrived = () -> {
+            consumer.updateEndOffsets(Map.of(PARTITION, 0L));
+            return task.report().activity().waitsFor().contains("an open transaction") && reports.add(task.report());
+        };
+
+        run("'a'");
+
+        assertThat(reports.getFirst().lag()).isEqualTo(70);
+        assertThat(reports.getFirst().activity().steps()).isPositive();
     }
 
     @Test

@@ -70,7 +70,8 @@ class RealStallsIT {
                 producer.beginTransaction();
                 JavaClients.get(producer.send(new ProducerRecord<>(TOPIC, "withheld")));
                 insert(origin);
-                awaitStall("sink", "an open transaction withholds the records of " + TOPIC);
+                api.awaitTask("sink", "lag", "2");
+                staysHealthy(() -> {}, "sink");
                 assertThat(api.task("sink").path("lag").asLong()).isEqualTo(2);
                 producer.abortTransaction();
             }
@@ -151,7 +152,6 @@ class RealStallsIT {
                 "collection.name.format=orders_copy",
                 "insert.mode=upsert",
                 "primary.key.mode=record_key",
-                "schema.evolution=basic",
-                "consumer.override.isolation.level=read_committed");
+                "schema.evolution=basic");
     }
 }

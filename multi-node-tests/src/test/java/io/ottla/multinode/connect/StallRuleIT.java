@@ -53,9 +53,9 @@ class StallRuleIT {
     }
 
     @Test
-    void aSinkThatCommitsSeldomStallsOnlyInAnOutageOrBehindATransaction() throws IOException {
+    void aSinkThatCommitsSeldomStallsInAnOutageButNotBehindATransaction() throws IOException {
         ScriptedConnector sink = new ScriptedConnector(NODE.bootstrap(), dir, "files", true).withTopic();
-        api.create("files", sink.config(LIMIT, "seldom=true", "consumer.override.isolation.level=read_committed"));
+        api.create("files", sink.config(LIMIT, "seldom=true"));
         api.awaitHealthy("files");
         sink.feed(1);
         await().until(sink::hasAcceptedAll);
@@ -71,12 +71,8 @@ class StallRuleIT {
             open.initTransactions();
             open.beginTransaction();
             JavaClients.get(open.send(new ProducerRecord<>("files", 0, null, "withheld")));
-            await().pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
-                sink.feed(1);
-                assertThat(api.task("files").at("/stalled/reason").asText())
-                        .contains("an open transaction withholds the records of files-0 from offset 1 on");
-            });
-            assertThat(api.task("files").path("lag").asLong()).isPositive();
+            await().during(Duration.ofSeconds(10))
+                    .until(() -> api.task("files"), task -> task.path("lag").asLong() > 0 && !task.has("stalled"));
             open.abortTransaction();
         }
         api.awaitHealthy("files");
