@@ -201,8 +201,10 @@ final class AtLeastOnce implements Delivery {
         synchronized (progress) {
             hasWritten = progress.passed() > passedAtCommit;
             passedAtCommit = progress.passed();
-            if ("poll".equals(scope.timer().current()) && scope.timer().currentMs() >= BLOCKED_POLL_MS) {
+            if (scope.timer().isIn("poll", BLOCKED_POLL_MS)) {
                 progress.endPoll();
+            } else if (scope.timer().isIn("poll", WAITING_POLL_MS)) {
+                progress.pollWaits();
             }
             ready = progress.take();
             overdue = progress.overdue();

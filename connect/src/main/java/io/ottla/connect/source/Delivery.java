@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes a source's records and commits their offsets. Called by the task's thread. */
 interface Delivery {
+    /** A poll that takes this long had no record ready. */
+    long WAITING_POLL_MS = 50;
+
     /** Whether the producer's error lies in the record itself, which is too large or invalid. */
     static boolean blamesRecord(@Nullable Exception error) {
         return error instanceof RecordTooLargeException

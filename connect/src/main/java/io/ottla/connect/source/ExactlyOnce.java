@@ -44,7 +44,7 @@ final class ExactlyOnce implements Delivery {
     private static final long DROPPED_RECORD_BYTES = 1_000;
 
     private static final long MAX_HOLD_MS = 5_000;
-    private static final long CHECK_HOLD_MS = 200;
+    private static final long CHECK_HOLD_MS = 50;
 
     private final SourceProgress<Map<String, ?>, Map<String, ?>> progress = new SourceProgress<>();
     private final HeldRecords held = new HeldRecords(progress);
@@ -173,14 +173,19 @@ final class ExactlyOnce implements Delivery {
     private synchronized void writeOverdue() {
         long limitMs = PluginTimer.nowMs()
                 - Math.min(MAX_HOLD_MS, scope.worker().commitTimeout().toMillis());
-        if (watcher.isShutdown() || scope.control().isPaused() || !held.waitsSince(limitMs)) {
+        if (watcher.isShutdown() || scope.control().isPaused() || held.isEmpty()) {
             return;
         }
         try {
             scope.requireLease();
-            held.writeAll();
-            commitOpen();
-            confirm();
+            boolean overdue = held.waitsSince(limitMs);
+            if (overdue) {
+                held.writeAll();
+            }
+            if (overdue || (intervalMs == 0 && scope.timer().isIn("poll", WAITING_POLL_MS) && held.pollWaits())) {
+                commitOpen();
+                confirm();
+            }
         } catch (RuntimeException | Error e) {
             failure = e;
             watcher.shutdown();

@@ -69,6 +69,17 @@ final class HeldRecords {
         writeWholeGroups();
     }
 
+    /** Writes the records that waited only for a poll that returns at once. Returns whether there were any. */
+    boolean pollWaits() {
+        int before = tickets.size();
+        if (!retrying && before > 0) {
+            progress.pollWaits();
+            writable = progress.countWholeGroups(tickets);
+            writeWholeGroups();
+        }
+        return tickets.size() < before;
+    }
+
     /** A pause does not count as waiting, because the plugin is not asked for the rest of its records. */
     void paused(long nowMs) {
         pausedMs = nowMs;

@@ -55,4 +55,9 @@ public final class PluginTimer {
         enteredNanos = now;
         return previous;
     }
+
+    /** Whether a call of this name has been running for this time. */
+    public synchronized boolean isIn(String call, long ms) {
+        return call.equals(current) && currentMs() >= ms;
+    }
 }

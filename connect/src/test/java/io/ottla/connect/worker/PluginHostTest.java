@@ -183,7 +183,7 @@ class PluginHostTest implements ClientFactory, TaskListener {
     @Test
     void toleratedRecordIsSkippedInsideTheTransaction() {
         config.put("errors.tolerance", "all");
-        assertThat(run("enabled", "exhausted")).containsExactly("t", "t", "{\"at\":2}");
+        assertThat(runToEnd("enabled")).containsExactly("t", "t", "{\"at\":2}");
         assertThat(producers).hasSize(1);
     }
 
@@ -193,7 +193,7 @@ class PluginHostTest implements ClientFactory, TaskListener {
         taskClass = FailingCallbacks.class;
         for (String exactlyOnce : List.of("disabled", "enabled")) {
             producers.clear();
-            assertThat(run(exactlyOnce, "exhausted")).containsExactly("t", "t", "{\"at\":2}");
+            assertThat(runToEnd(exactlyOnce)).containsExactly("t", "t", "{\"at\":2}");
         }
     }
 
@@ -202,7 +202,7 @@ class PluginHostTest implements ClientFactory, TaskListener {
         config.putAll(Map.of("errors.tolerance", "all", "errors.deadletterqueue.topic.name", "dead"));
         for (String exactlyOnce : List.of("disabled", "enabled")) {
             producers.clear();
-            assertThat(run(exactlyOnce, "exhausted")).containsExactly("t", "poison", "t", "{\"at\":2}");
+            assertThat(runToEnd(exactlyOnce)).containsExactly("t", "poison", "t", "{\"at\":2}");
             assertThat(producers.get(0).history().get(1).topic()).isEqualTo("dead");
         }
     }
@@ -214,7 +214,7 @@ class PluginHostTest implements ClientFactory, TaskListener {
                 "errors.tolerance", "all",
                 "errors.deadletterqueue.topic.name", "dead",
                 "producer.override.max.request.size", "50"));
-        assertThat(run("enabled", "exhausted")).containsExactly("t", "", "t", "{\"at\":2}");
+        assertThat(runToEnd("enabled")).containsExactly("t", "", "t", "{\"at\":2}");
     }
 
     @Test
@@ -246,6 +246,13 @@ class PluginHostTest implements ClientFactory, TaskListener {
                     .extracting(definition -> definition.path("name").asText().replace("transforms.r.", ""))
                     .containsExactlyInAnyOrder("type", "regex", "replacement", "predicate", "negate", "plugin.version");
         }
+    }
+
+    /** The records and the last offset. A poll's last record has a transaction of its own. */
+    private List<String> runToEnd(String exactlyOnce) {
+        return run(exactlyOnce, "exhausted").stream()
+                .filter(value -> !value.equals("{\"at\":1}"))
+                .toList();
     }
 
     private List<String> run(String exactlyOnce, String failure) {
@@ -354,8 +361,7 @@ class PluginHostTest implements ClientFactory, TaskListener {
     public static final class KeyedTask extends DemoTask {
         @Override
         public List<SourceRecord> poll() {
-            super.poll();
-            return IntStream.range(0, 4)
+            return IntStream.range(0, super.poll().isEmpty() ? 0 : 4)
                     .mapToObj(at -> {
                         String key = "abac".substring(at, at + 1);
                         return new SourceRecord(Map.of(), Map.of("at", at), "t", null, key, null, key + at);
@@ -365,7 +371,7 @@ class PluginHostTest implements ClientFactory, TaskListener {
     }
 
     public static class DemoTask extends SourceTask {
-        private boolean polled;
+        private int polls;
 
         @Override
         public String version() {
@@ -380,10 +386,12 @@ class PluginHostTest implements ClientFactory, TaskListener {
 
         @Override
         public List<SourceRecord> poll() {
-            if (polled) {
+            polls++;
+            if (polls == 2) {
+                return List.of();
+            } else if (polls > 2) {
                 throw new ConnectException("exhausted");
             }
-            polled = true;
             if (context.transactionContext() != null) {
                 context.transactionContext().abortTransaction();
             }

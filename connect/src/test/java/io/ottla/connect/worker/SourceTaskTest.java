@@ -62,9 +62,10 @@ class SourceTaskTest implements ClientFactory, TaskListener {
     @CsvSource({
         "1|fail, ''",
         "1|1|2|fail, 1 1 @1",
-        "1|2|fail, 1 2 @2",
-        "1 2|3|fail, 1 2 @2 3 @3",
-        "1 2|block|fail, 1 2 @2",
+        "1|2|fail, 1 @1",
+        "1 2|stop, 1 @1",
+        "1 2|3||fail, 1 @1 2 @2 3 @3",
+        "1 2|block|fail, 1 @1 2 @2",
         "1 2 2|fail, 1 @1",
         "1 2 2|stop, 1 @1",
         "1 2 2|pause, 1 @1",
@@ -73,9 +74,9 @@ class SourceTaskTest implements ClientFactory, TaskListener {
         "1 1||1|fail, 1 1 @1",
         "1 2 2|retry||fail, 1 @1",
         "1 2 2|retry|2 3|fail, 1 @1 2 2 2 @2",
-        "1|retry|2|retry|3|fail, 1 2 @2 3 @3",
-        "1 2|retry|read|3|fail, 1 2 @2 3 @3",
-        "1 2|2|fail, 1 2 @2 @1",
+        "1|retry|2|retry|3|fail, 1 @1 2 @2",
+        "1||retry|read|3||fail, 1 @1 3 @3",
+        "1 2|block|2|fail, 1 @1 2 @2 @1",
         "- -|fail, - - @"
     })
     void aTransactionEndsBetweenTwoOffsets(String script, String result) {
@@ -112,7 +113,7 @@ class SourceTaskTest implements ClientFactory, TaskListener {
     void aRetryCommitsTheOpenTransactionBeforeThePluginReadsItsOffset() {
         config.put("transaction.boundary", "interval");
 
-        assertThat(run("1 2|retry|fail")).isEqualTo("1 2 @2");
+        assertThat(run("1 2|retry|fail")).isEqualTo("1 @1");
     }
 
     @Test
@@ -149,7 +150,8 @@ class SourceTaskTest implements ClientFactory, TaskListener {
         "1|fail, 1",
         "1|stop, 1",
         "1||stop, 1 @1",
-        "1 2|stop, 1 2 @2",
+        "1 2|stop, 1 2 @1",
+        "1 2||stop, 1 2 @2",
         "1 2 2|pause, 1 2 2 @1",
         "1 1|2|fail, 1 1 2 @1",
         "1 2 2||stop, 1 2 2 @2"
@@ -165,7 +167,7 @@ class SourceTaskTest implements ClientFactory, TaskListener {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
             boolean shares = seed % 3 > 0;
-            List<Integer> source = new ArrayList<>(List.of(1, shares ? 1 : 2));
+            List<Integer> source = new ArrayList<>(List.of(1, 1 + seed % 2));
             while (source.size() < 100) {
                 source.add(source.get(source.size() - 1) + (shares && random.nextInt(4) > 0 ? 0 : 1));
             }

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The offsets that a source may commit: in each partition, that of the last group before the first unacknowledged record. A group is the
  * records in a row that have one offset, and a restarted source goes on behind all of them (safety rule P6).
  *
- * <p>Only another offset or a {@link #rest} ends a group. A partition's first record waits for one more poll, which shows whether it shares
- * its offset. A partition whose offsets have all been different is expected to go on so, and its last offset does not wait. If a further
- * record then has that offset, the one before it is committed again. Not thread-safe.
+ * <p>Only another offset or a {@link #rest} ends a group. The last record of a poll waits for one more poll, which shows whether it shares
+ * its offset. In a partition whose offsets have all been different, it does not wait for a poll that blocks. If a further record then has
+ * that offset, the one before it is committed again. Not thread-safe.
  */
 public final class SourceProgress<P, O> {
     /** Of the partitions with nothing to commit, those beyond this number are forgotten, the oldest first. */
@@ -35,6 +35,8 @@ public final class SourceProgress<P, O> {
     private long pollStart;
 
     private long pollEnd;
+
+    private boolean sourceWaits;
 
     private Optional<Ticket<P, O>> oldest = Optional.empty();
 
@@ -151,7 +153,8 @@ public final class SourceProgress<P, O> {
 
     /** Whether the next poll may bring further records of the group. */
     private boolean isOpen(Lane<P, O> lane, Group<O> group) {
-        boolean isUnknown = !lane.hasSeveralGroups && group.lastNumber >= pollStart && group.lastNumber < pollEnd;
+        boolean isUnknown =
+                !(lane.hasSeveralGroups && sourceWaits) && group.lastNumber >= pollStart && group.lastNumber < pollEnd;
         return (lane.sharesOffsets || isUnknown) && group.equals(lane.newest) && mayGrow(group);
     }
 
@@ -159,6 +162,12 @@ public final class SourceProgress<P, O> {
     public void endPoll() {
         pollStart = pollEnd;
         pollEnd = submitted;
+        sourceWaits = false;
+    }
+
+    /** The running poll has not returned at once, so the source had no further record ready. */
+    public void pollWaits() {
+        sourceWaits = true;
     }
 
     /** The source has said that it has no further record with the offsets so far. */
