@@ -33,7 +33,11 @@ record HangingTransactions(Cluster target, Takeover takeover) {
             return; // A coordinator has yet to write a marker here.
         }
         try {
-            abortOwn(copy, lastRecord, own);
+            abortOwn(
+                    copy,
+                    lastRecord,
+                    own,
+                    !copiesAgain && end(copy, IsolationLevel.READ_UNCOMMITTED) == lastRecord + 1);
         } catch (AuthorizationException | UnsupportedVersionException e) {
             // The operator must abort it, if the transaction is the flow's.
         }
@@ -45,13 +49,18 @@ record HangingTransactions(Cluster target, Takeover takeover) {
         }
     }
 
-    private void abortOwn(TopicPartition copy, long lastRecord, Collection<TransactionDescription> own) {
+    /** A restart of the target replaces the flow's producer ids. A log that ends with the flow's record still has its transaction open. */
+    private void abortOwn(
+            TopicPartition copy, long lastRecord, Collection<TransactionDescription> own, boolean endsWithOwnRecord) {
         Admin admin = target.admin();
-        for (ProducerState producer : result(
-                        admin.describeProducers(List.of(copy)).partitionResult(copy))
-                .activeProducers()) {
-            if (producer.currentTransactionStartOffset().orElse(Long.MAX_VALUE) <= lastRecord
-                    && own.stream().anyMatch(transaction -> transaction.producerId() == producer.producerId())) {
+        List<ProducerState> open =
+                result(admin.describeProducers(List.of(copy)).partitionResult(copy)).activeProducers().stream()
+                        .filter(producer ->
+                                producer.currentTransactionStartOffset().orElse(Long.MAX_VALUE) <= lastRecord)
+                        .toList();
+        for (ProducerState producer : open) {
+            if ((endsWithOwnRecord && open.size() == 1)
+                    || own.stream().anyMatch(transaction -> transaction.producerId() == producer.producerId())) {
                 AbortTransactionSpec spec = new AbortTransactionSpec(
                         copy,
                         producer.producerId(),
