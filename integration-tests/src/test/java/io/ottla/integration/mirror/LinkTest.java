@@ -149,15 +149,20 @@ class LinkTest {
 
     /** The way back begins with such a link, and the link goes on trying. */
     @Test
-    void creatingALinkSucceedsAlthoughItsOnlyTopicIsNotDone() {
+    void creatingALinkFailsOnlyIfEveryTopicIsRefused() {
         EAST.create("both", "a");
         WEST.create("both", "b");
+        String create = "create both --topics both.* --set schemas.sync.enable=false --source "
+                + EAST.cluster.bootstrapServers();
 
-        Ran ran = onWest("create both --topics both --set schemas.sync.enable=false --source "
-                + EAST.cluster.bootstrapServers());
+        Ran refused = onWest(create);
+        EAST.create("both-new", "a");
+        Ran created = onWest(create);
 
-        assertThat(ran.output()).contains("created link both", "both: not done");
-        assertThat(ran.exitCode()).isZero();
+        assertThat(refused.output()).contains("link both is not created", "already has the topic");
+        assertThat(refused.exitCode()).isOne();
+        assertThat(created.output()).contains("created link both", "both: not done");
+        assertThat(created.exitCode()).isZero();
     }
 
     private static Ran onWest(String command) {
