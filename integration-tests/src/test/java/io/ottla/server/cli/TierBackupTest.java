@@ -357,7 +357,8 @@ class TierBackupTest {
             assertThat(whole.write(10, 15).flushToStore().readFrom(0)).isEqualTo(numbers(0, 15));
 
             assertThat(operator.tier(1, 0, "restore --in-place --execute"))
-                    .contains("their offsets stay, because no saved state has all its records back");
+                    .contains("restored partition behind-0")
+                    .doesNotContain("their offsets stay");
             assertThat(behind.write(10, 15).readFrom(0)).isEqualTo(numbers(0, 15));
         }
     }

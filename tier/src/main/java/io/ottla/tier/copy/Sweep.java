@@ -13,9 +13,11 @@ import io.ottla.tier.store.StoredObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -74,7 +76,35 @@ public final class Sweep {
                         .map(this::listed),
                 key.isPresent() && isMissing(key.get()) && committed.get().version() == pointer.version(),
                 leader.get(),
+                diverged(pointer, stamps),
                 indexes.otherOwner(Keys.topicOf(folder)));
+    }
+
+    /** Every start skips leader epochs, so the manifest of a copy that has started earlier looks like a former leader's. */
+    private Set<String> diverged(TierPointer pointer, Set<Stamp> stamps) throws IOException {
+        Set<String> diverged = new HashSet<>();
+        if (pointer.manifest().isEmpty()
+                || pointer.history() != 0
+                || pointer.cut().isPresent()) {
+            return diverged;
+        }
+        for (Stamp stamp : stamps) {
+            String key = Keys.manifest(folder, stamp);
+            try {
+                if (stamp.version() <= pointer.version()
+                        && !pointer.manifest().get().key().equals(key)
+                        && stamp.leaderEpoch() < pointer.lastEpoch()
+                        && indexes.catalog(pointer.manifest().get())
+                                .manifest()
+                                .divergesFrom(
+                                        Indexes.uncached(store).catalog(key).manifest())) {
+                    diverged.add(key);
+                }
+            } catch (StoreException failure) {
+                failure.rethrowUnlessOfObject();
+            }
+        }
+        return diverged;
     }
 
     private StoreHistory.Listed listed(Stamp stamp) {

@@ -77,4 +77,13 @@ public record Manifest(
                 .max()
                 .orElse(-1);
     }
+
+    /** Whether the last offset that both have was written in different leader epochs. A backup's copy never diverges, because it is made anew. */
+    public boolean divergesFrom(Manifest other) {
+        long last = Math.min(end, other.end) - 1;
+        return topic.backup().isEmpty()
+                && last >= Math.max(start, other.start)
+                && Math.min(epochOf(last), other.epochOf(last)) >= 0
+                && epochOf(last) != other.epochOf(last);
+    }
 }

@@ -4,6 +4,7 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  * @param manifests the greatest by version and leader epoch first
  * @param committed the one that the pointer named, if it is in this folder
  * @param lacksCommitted whether the manifest that the pointer named is missing
+ * @param diverged the keys of those that have other records than the committed one at the same offsets
  * @param otherOwner says so if another cluster has taken the folder over
  */
 public record StoreHistory(
@@ -20,6 +22,7 @@ public record StoreHistory(
         Optional<StoreHistory.Listed> committed,
         boolean lacksCommitted,
         StoreHistory.Leader leader,
+        Set<String> diverged,
         Optional<String> otherOwner) {
     private static final String REPAIR = "put it back, or run 'ottla tier repair'";
 
@@ -130,12 +133,13 @@ public record StoreHistory(
                 : ofCopy;
     }
 
-    /** A leader epoch has one writer, and a leader writes only the version after the one that is committed while it leads. */
+    /** A leader epoch has one writer, and a leader writes only the version after the one that is committed while it leads. It uploads only records that later leaders have too. */
     private boolean isForeign(Listed one) {
         boolean ofOtherWriter = one.leaderEpoch() == leader.epoch()
                 && one.writer() != leader.writer().orElse(one.writer());
         return one.leaderEpoch() > leader.epoch()
                 || ofOtherWriter
+                || (diverged.contains(one.key()) && leader.uncleanEpoch() <= one.leaderEpoch())
                 || committed
                         .filter(own -> one.version() == own.version()
                                 ? one.leaderEpoch() > own.leaderEpoch()
