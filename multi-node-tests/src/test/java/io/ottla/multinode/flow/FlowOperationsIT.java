@@ -39,8 +39,8 @@ class FlowOperationsIT {
     @RegisterExtension
     final Peers peers = new Peers();
 
-    private final OttlaProcess source = OttlaProcess.start(NodeSettings.named("flow-east"));
-    private final OttlaProcess target = OttlaProcess.start(NodeSettings.named("flow-west"));
+    private final OttlaProcess source = OttlaProcess.start(LogCut.withoutFsync(NodeSettings.named("flow-east")));
+    private final OttlaProcess target = OttlaProcess.start(LogCut.withoutFsync(NodeSettings.named("flow-west")));
     private final ClusterPair pair = new ClusterPair(source.bootstrap(), target.bootstrap());
 
     @AfterEach

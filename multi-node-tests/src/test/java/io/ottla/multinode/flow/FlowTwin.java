@@ -84,7 +84,7 @@ final class FlowTwin implements AutoCloseable {
     FlowTwin(Peers peers, Random random, Naming naming, boolean restricted) {
         this.random = random;
         copy = naming.copy;
-        NodeSettings node = NodeSettings.named("twin-source")
+        NodeSettings node = LogCut.withoutFsync(NodeSettings.named("twin-source"))
                 .with("offsets.topic.num.partitions", "1")
                 .with("transaction.state.log.num.partitions", "1");
         source = OttlaProcess.launch(

@@ -1,5 +1,6 @@
 package io.ottla.multinode.flow;
 
+import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +16,12 @@ import org.apache.kafka.common.TopicPartition;
 final class LogCut {
     private LogCut() {}
 
-    /** Kills the node, keeps this part of the partition's newest segment, and leaves the node down. */
+    /** By default a node's write-ahead log would give the records back. */
+    static NodeSettings withoutFsync(NodeSettings settings) {
+        return settings.with("log.flush.interval.messages", String.valueOf(Long.MAX_VALUE));
+    }
+
+    /** Kills a node {@link #withoutFsync}, keeps this part of the partition's newest segment, and leaves the node down. */
     static void killAndCut(OttlaProcess node, TopicPartition partition, double kept) {
         node.kill9();
         try (Stream<Path> files = Files.list(node.folderOf(partition).orElseThrow())) {
