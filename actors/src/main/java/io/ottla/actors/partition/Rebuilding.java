@@ -119,7 +119,7 @@ final class Rebuilding extends OnlineReplica {
 
     private Role proceed() {
         dueLoad()
-                .filter(load -> !continued && log.view().logEndOffset() < load.end())
+                .filter(load -> !continued && log.view().logEndOffset() < load.next())
                 .ifPresent(log.tiered()::beginLoad);
         Optional<TierPointer> load = dueLoad();
         if (load.isPresent()) {

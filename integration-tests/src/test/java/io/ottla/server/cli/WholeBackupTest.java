@@ -569,4 +569,19 @@ class WholeBackupTest {
             assertThat(fresh.read("gone")).hasSize(6);
         }
     }
+
+    @Test
+    void aTopicThatWasEmptiedComesBackAtItsEnd() throws Exception {
+        try (BackupSite site = BackupSite.of(nodes())) {
+            site.create("orders", 1, Map.of());
+            site.send("orders", 10);
+            site.deleteBefore("orders", 10);
+            site.tier(0, "flush");
+            site.delete("orders");
+
+            await().atMost(PATIENCE).untilAsserted(() -> site.tier(0, "undelete --topic orders --execute"));
+
+            assertThat(site.read("orders")).containsExactly("0 has 10 to 10");
+        }
+    }
 }
