@@ -34,7 +34,9 @@ public record ConnectorDefinition(
         PluginEnvironment environment) {
     private static final long ICEBERG_COMMIT_MS = 300_000;
     private static final long ICEBERG_TIMEOUT_MS = 30_000;
-    private static final String ICEBERG_CLIENTS = "iceberg.kafka.";
+
+    /** The prefix of the settings for the own clients of Iceberg's sink. */
+    public static final String ICEBERG_CLIENTS = "iceberg.kafka.";
 
     /** Resolves and parses a stored configuration, and checks its client overrides. */
     public static ConnectorDefinition of(
@@ -127,7 +129,8 @@ public record ConnectorDefinition(
         return settings;
     }
 
-    private boolean isIceberg() {
+    /** Whether the plugin is Apache Iceberg's sink. */
+    public boolean isIceberg() {
         return plugin.className().endsWith(".IcebergSinkConnector");
     }
 

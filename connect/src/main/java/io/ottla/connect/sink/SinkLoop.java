@@ -86,8 +86,10 @@ public final class SinkLoop {
         }
         control.atEnd(() -> scope.timer().run("stop", task::stop));
         scope.timer().run("start", () -> {
+            Map<String, String> settings = scope.taskConfig();
+            IcebergCoordinator.position(scope.connector(), settings);
             task.initialize(context);
-            task.start(scope.taskConfig());
+            task.start(settings);
         });
         control.atEnd(() -> partitions.release(context.assignment(), true));
         control.onStop(consumer::wakeup);

@@ -15,6 +15,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -55,6 +58,11 @@ class IcebergIT {
                     "iceberg.kafka.session.timeout.ms=6000",
                     "consumer.override.group.id=lake");
             awaitCommitted(60);
+            try (Admin admin = JavaClients.admin(node.bootstrap())) {
+                assertThat(JavaClients.get(
+                                admin.listConsumerGroupOffsets("lake-coord").partitionsToOffsetAndMetadata()))
+                        .isNotEmpty();
+            }
             source.change(database);
 
             node.kill9();
@@ -78,6 +86,12 @@ class IcebergIT {
             api.awaitHealthy(SINK);
 
             // Without a coordinator the sink accepts records, and commits none.
+            try (Admin admin = JavaClients.admin(node.bootstrap())) {
+                // The plugin fails on a group that does not exist.
+                JavaClients.get(admin.alterConsumerGroupOffsets(
+                                "other", Map.of(new TopicPartition(TOPIC, 0), new OffsetAndMetadata(0)))
+                        .all());
+            }
             Map<String, String> config = new HashMap<>();
             api.get("/connectors/" + SINK + "/config")
                     .body()

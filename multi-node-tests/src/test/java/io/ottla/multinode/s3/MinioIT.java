@@ -21,7 +21,7 @@ class MinioIT extends S3Contract {
     void namesAWrongKmsKeyAndStorageClass() throws IOException {
         for (String setting : List.of("ottla.tier.s3.sse.kms.key.id", "ottla.tier.s3.storage.class")) {
             try (ObjectStore wrong = openWith(setting, "other", "ottla.tier.s3.sse", "aws:kms")) {
-                assertFails(Kind.REFUSED, () -> wrong.put("a/b.0.log", Content.of(new byte[1])), setting);
+                assertFails(Kind.REFUSED, () -> wrong.put("a/b.0.log", Content.of(new byte[128 << 10])), setting);
             }
         }
     }

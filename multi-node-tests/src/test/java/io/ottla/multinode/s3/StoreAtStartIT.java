@@ -73,6 +73,8 @@ class StoreAtStartIT {
 
             assertThat(Folders.read(classes).lines())
                     .anyMatch(line -> line.contains("io.ottla.tier.Tiers "))
+                    // The backup's key also signs the owners of connectors.
+                    .filteredOn(line -> !line.contains("BackupSettings"))
                     .noneMatch(line -> line.matches(
                             ".*(software[.]amazon|io[.]ottla[.]s3|io[.]ottla[.]tier[.](work|read|copy)).*"));
             node.closeAndForget();
