@@ -143,7 +143,8 @@ public record ConnectorDefinition(
     }
 
     private long millis(String key, long usual) {
-        return text(key).isEmpty() ? usual : Long.parseLong(text(key));
+        String value = config.getOrDefault(key, "").strip();
+        return value.isEmpty() ? usual : Long.parseLong(value);
     }
 
     /** The settings of a producer. Idempotence keeps the order with several requests in flight. */

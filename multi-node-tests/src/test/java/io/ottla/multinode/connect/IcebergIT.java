@@ -99,9 +99,10 @@ class IcebergIT {
                     .forEach(setting ->
                             config.put(setting.getKey(), setting.getValue().asText()));
             api.create(SINK, FileCopy.plus(config, "iceberg.connect.group-id=other", "ottla.stall.ms=5000"));
-            await().atMost(ClusterOfProcesses.WITHIN).until(() -> {
+            await().atMost(ClusterOfProcesses.WITHIN).untilAsserted(() -> {
                 database.sql("UPDATE orders SET item = item || '.' WHERE id = 2");
-                return api.task(SINK).path("stalled").path("reason").asText().contains("offsets stand still");
+                var task = api.task(SINK);
+                assertThat(task.at("/stalled/reason").asText()).as("%s", task).contains("offsets stand still");
             });
             assertThat(api.task(SINK).path("uncommitted").asLong()).isPositive();
         }
