@@ -68,7 +68,7 @@ record PartitionPlan(Survey.Here here, Wish wish, Plan plan) {
                         partition.toString(),
                         differs(topic.name()));
             } else if (!copy.equals(longest(all, topic, one.partition()))) {
-                continue;
+                // A longer copy fills this log.
             } else if (logEnd < one.pointer().start() && log.start() < logEnd && !wish.acceptsLoss()) {
                 plan.fail(
                         "partition",
