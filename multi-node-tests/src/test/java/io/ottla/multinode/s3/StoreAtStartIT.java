@@ -65,8 +65,9 @@ class StoreAtStartIT {
     @Test
     void withoutAStoreNothingOfItIsLoaded() {
         Path classes = folder.resolve("classes.log");
-        try (OttlaProcess node = OttlaProcess.start(SETTINGS.withEnvironment(
-                "OTTLA_JIT_OPTS", "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=" + classes))) {
+        // A JVM loads all classes of its cache, whether it uses them or not.
+        try (OttlaProcess node = OttlaProcess.start(SETTINGS.withEnvironment("OTTLA_ARCHIVE", "off")
+                .withEnvironment("OTTLA_JIT_OPTS", "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=" + classes))) {
             JavaClients.produce(node.bootstrap(), "local", 0, 10);
             assertThat(JavaClients.readAll(node.bootstrap(), "local")).hasSize(10);
             assertThat(node.health("ready")).isEqualTo(200);
