@@ -24,7 +24,7 @@ export function electUnclean(topic, partition) {
     title: `Force a leader for ${topic}-${partition}`,
     effect:
       'A replica that is not in sync becomes the leader. The records that it lacks are lost for good, even ' +
-      'acknowledged ones. Only a replica that returns with them keeps them for a while, as a stray log. ' +
+      'acknowledged ones, unless a backup has them. Only a replica that returns with them keeps them for a while, as a stray log. ' +
       'A transaction may lose its end: stop transactional producers first, and look for hanging transactions afterwards. ' +
       'Starting the last leader again instead loses nothing.',
     verb: 'Elect',
