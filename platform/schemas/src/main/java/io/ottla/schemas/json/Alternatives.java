@@ -69,6 +69,9 @@ final class Alternatives {
                     List<SchemaView> more = of(branch);
                     branches.addAll(progress.spend(more.size(), depth) ? more : List.of());
                 }
+                if (choice.equals("oneOf")) {
+                    branches.replaceAll(branch -> branch.within(List.of(writer.get(choice))));
+                }
                 result = combined(result, branches, writer.only(choice));
             }
         }
@@ -91,10 +94,10 @@ final class Alternatives {
 
     private static SchemaView combined(SchemaView left, SchemaView right) {
         if (demandsNothing(right)) {
-            return left;
+            return left.within(right.exclusive());
         }
         if (demandsNothing(left)) {
-            return right;
+            return right.within(left.exclusive());
         }
         ObjectNode both = Unevaluated.withOrigin(left.without(Set.of()), left);
         // What closes one part does not know the properties of the other.
@@ -105,7 +108,10 @@ final class Alternatives {
         if (hasOneItemSchema(left) && hasOneItemSchema(right)) {
             addSchema(both, "items", right.get("items"));
         }
-        return left.with(both).madeOf(Stream.concat(partsOf(left), partsOf(right)));
+        return left.with(both)
+                .madeOf(Stream.concat(partsOf(left), partsOf(right)))
+                .within(left.exclusive())
+                .within(right.exclusive());
     }
 
     private static boolean demandsNothing(SchemaView schema) {

@@ -22,6 +22,12 @@ record Bound(BigDecimal value, boolean exclusive, boolean lower) {
         return bounds.reduce((one, other) -> one.isTighter(other) ? one : other);
     }
 
+    /** Whether this lower bound leaves no number below an upper one. */
+    boolean liesAbove(Bound upper) {
+        int order = value.compareTo(upper.value);
+        return order > 0 || (order == 0 && (exclusive || upper.exclusive));
+    }
+
     /** Whether this one lets less through. */
     boolean isTighter(Bound other) {
         int order = lower ? value.compareTo(other.value) : other.value.compareTo(value);

@@ -25,6 +25,17 @@ final class CombinedRules {
                                 + ")");
                 return;
             }
+            if (keyword.equals("oneOf") && !comparison.isLenient()) {
+                comparison
+                        .overlaps()
+                        .find(comparison, reader, written)
+                        .ifPresent(branches -> comparison.report(
+                                "COMBINED_TYPE_SUBSCHEMAS_CHANGED",
+                                path + "/oneOf",
+                                "has the branches " + branches
+                                        + ", which may both accept a written value; use anyOf, or tell them apart by a required property"
+                                        + Comparison.LENIENT_ACCEPTS));
+            }
         }
     }
 
@@ -36,7 +47,7 @@ final class CombinedRules {
         writer.get("type").forEach(type -> {
             ObjectNode one = writer.without(List.of("type"));
             one.set("type", type);
-            result.add(writer.with(one).madeOf(writer.parts().stream()));
+            result.add(writer.with(one).madeOf(writer.parts().stream()).within(writer.exclusive()));
         });
         return result;
     }

@@ -7,18 +7,23 @@ import java.util.function.Supplier;
 
 /**
  * Whether every document that one schema (the writer) accepts is accepted by another one (the reader). Keyword by keyword, so it
- * may refuse what a deeper look would allow, but what it allows holds; apart from {@code oneOf}, whose branches are taken to
- * exclude each other, and {@code format}, which is taken as a remark.
+ * may refuse what a deeper look would allow, but what it allows holds. A lenient comparison makes the
+ * assumptions of {@link #isLenient}.
  *
  * <p>One comparison on one thread. Its cost is bounded: nested choices multiply, and schemas come from outside.
  */
 final class Comparison {
+    /** Ends the description of a problem that only a strict comparison finds. */
+    static final String LENIENT_ACCEPTS = "; compatibilityPolicy LENIENT accepts this";
+
     private final ComparisonProgress progress;
     private final Alternatives alternatives;
+    private final Overlaps overlaps;
     private final boolean lenient;
     private final List<Incompatibility> problems = new ArrayList<>();
 
-    private Comparison(ComparisonProgress progress, Alternatives alternatives, boolean lenient) {
+    private Comparison(ComparisonProgress progress, Alternatives alternatives, Overlaps overlaps, boolean lenient) {
+        this.overlaps = overlaps;
         this.alternatives = alternatives;
         this.lenient = lenient;
         this.progress = progress;
@@ -26,7 +31,8 @@ final class Comparison {
 
     static List<Incompatibility> whyItCannotRead(SchemaView reader, SchemaView writer, boolean lenient) {
         ComparisonProgress progress = new ComparisonProgress();
-        Comparison comparison = new Comparison(progress, new Alternatives(progress), lenient);
+        Alternatives alternatives = new Alternatives(progress);
+        Comparison comparison = new Comparison(progress, alternatives, new Overlaps(progress, alternatives), lenient);
         comparison.compare(reader, writer, "#");
         if (progress.isExhausted()) {
             comparison.report("SCHEMA_TOO_COMPLEX", "#", "nests more choices than can be compared");
@@ -48,12 +54,16 @@ final class Comparison {
         return progress;
     }
 
+    Overlaps overlaps() {
+        return overlaps;
+    }
+
     boolean areSame(SchemaView reader, SchemaView writer) {
         return progress.areSame(reader, writer);
     }
 
     private boolean accepts(SchemaView reader, SchemaView writer, boolean leniently) {
-        Comparison trial = new Comparison(progress, alternatives, leniently);
+        Comparison trial = new Comparison(progress, alternatives, overlaps, leniently);
         trial.compare(reader, writer, "#");
         return trial.problems.isEmpty();
     }
@@ -141,7 +151,10 @@ final class Comparison {
         problems.add(new Incompatibility(kind, path, "What is at path '" + path + "' " + what));
     }
 
-    /** Whether writers are assumed to write only the properties that they declare, and readers to ignore unknown ones. */
+    /**
+     * Whether writers are assumed to write only the properties that they declare, and values that fit one branch of a {@code oneOf} and
+     * one pattern. Readers are then assumed to ignore unknown properties and {@code format}, and to fill defaults in.
+     */
     boolean isLenient() {
         return lenient;
     }

@@ -90,9 +90,9 @@ final class Keywords {
         Stream.of(names).forEach(name -> BY_NAME.put(name, new Keyword(since, type, shape)));
     }
 
-    /** Whether a keyword can refuse a value in every validator. Some take {@code format} as a remark. */
+    /** Whether a keyword can refuse a value in some validator. */
     static boolean asserts(String name) {
-        return BY_NAME.containsKey(name) && BY_NAME.get(name).since() > 0 && !name.equals("format");
+        return BY_NAME.containsKey(name) && BY_NAME.get(name).since() > 0;
     }
 
     /** Whether a schema has a keyword that is meant for this type. */

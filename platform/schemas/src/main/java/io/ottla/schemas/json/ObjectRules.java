@@ -2,7 +2,9 @@ package io.ottla.schemas.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Compares the constraints on objects: properties, additional properties and dependencies. */
 final class ObjectRules {
@@ -21,16 +23,17 @@ final class ObjectRules {
         }
     }
 
-    /** A property with a default may become required: readers put the default in. */
+    /** A validator puts no default in, so only a lenient comparison lets a property with one become required. */
     private static void compareRequired(Comparison comparison, SchemaView reader, SchemaView writer, String path) {
         Set<String> written = names(writer.get("required"));
         for (String name : names(reader.get("required"))) {
             boolean hasDefault = reader.get("properties").path(name).has("default");
-            if (!written.contains(name) && !hasDefault) {
+            if (!written.contains(name) && !(hasDefault && comparison.isLenient())) {
                 comparison.report(
                         "REQUIRED_ATTRIBUTE_ADDED",
                         path + "/required",
-                        "demands '" + name + "', which the writing schema did not");
+                        "demands '" + name + "', which the writing schema did not"
+                                + (hasDefault ? Comparison.LENIENT_ACCEPTS : ""));
             }
         }
     }
@@ -98,6 +101,32 @@ final class ObjectRules {
                         Properties.ofPattern(reader, pattern),
                         Properties.ofPattern(writer, pattern),
                         path + "/patternProperties/" + Keywords.escaped(pattern)));
+        if (!comparison.isLenient()) {
+            reader.get("patternProperties").fieldNames().forEachRemaining(pattern -> {
+                if (!writer.get("patternProperties").has(pattern)) {
+                    compareNewPattern(comparison, Properties.ofPattern(reader, pattern), pattern, writer, path);
+                }
+            });
+        }
+    }
+
+    /** A new pattern also applies to what was written under each old pattern that may match the same name. */
+    private static void compareNewPattern(
+            Comparison comparison, SchemaView read, String pattern, SchemaView writer, String path) {
+        Stream<Map.Entry<String, JsonNode>> names = Properties.canMatch(pattern)
+                ? Stream.empty()
+                : writer.get("properties").propertyStream();
+        Stream<Map.Entry<String, JsonNode>> patterns = writer.get("patternProperties")
+                .propertyStream()
+                .filter(old -> comparison.progress().glance(1) && Properties.mayOverlap(pattern, old.getKey()));
+        Stream.concat(names, patterns)
+                .filter(old -> !comparison.accepts(read, writer.with(old.getValue())))
+                .findFirst()
+                .ifPresent(old -> comparison.report(
+                        "PATTERN_PROPERTY_ADDED",
+                        path + "/patternProperties/" + Keywords.escaped(pattern),
+                        "is new, and may refuse what was written under '" + old.getKey() + "'"
+                                + Comparison.LENIENT_ACCEPTS));
     }
 
     private static void compareDependencies(Comparison comparison, SchemaView reader, SchemaView writer, String path) {

@@ -15,16 +15,28 @@ import java.util.stream.Stream;
  * @param node an object or a boolean
  * @param targets what its references lead to
  * @param parts the schemas that were merged into it, all of which hold; empty if it is as its author wrote it
+ * @param exclusive the branches of each {@code oneOf} that it is an alternative of; its values fit just one branch of each
  */
-record SchemaView(JsonNode node, JsonNode targets, List<SchemaView> parts) {
+record SchemaView(JsonNode node, JsonNode targets, List<SchemaView> parts, List<JsonNode> exclusive) {
     private static final int LONGEST_CHAIN = 100;
 
     static SchemaView root(JsonNode linked) {
-        return new SchemaView(linked.at("/definitions/0"), linked.path("definitions"), List.of());
+        return new SchemaView(linked.at("/definitions/0"), linked.path("definitions"), List.of(), List.of());
     }
 
     SchemaView madeOf(Stream<SchemaView> merged) {
-        return new SchemaView(node, targets, merged.toList());
+        return new SchemaView(node, targets, merged.toList(), exclusive);
+    }
+
+    /** This schema as an alternative of these {@code oneOf}s too. */
+    SchemaView within(List<JsonNode> more) {
+        return more.isEmpty()
+                ? this
+                : new SchemaView(
+                        node,
+                        targets,
+                        parts,
+                        Stream.concat(exclusive.stream(), more.stream()).toList());
     }
 
     /** A schema with this keyword alone. */
@@ -34,7 +46,7 @@ record SchemaView(JsonNode node, JsonNode targets, List<SchemaView> parts) {
 
     /** Another schema of the same document; one that accepts everything if the node is missing. */
     SchemaView with(JsonNode other) {
-        return new SchemaView(other.isMissingNode() ? BooleanNode.TRUE : other, targets, List.of());
+        return new SchemaView(other.isMissingNode() ? BooleanNode.TRUE : other, targets, List.of(), List.of());
     }
 
     /** A schema that combines these by {@code allOf} or {@code anyOf}. */

@@ -26,6 +26,12 @@ final class ValueRules {
                 comparison.report(
                         "PATTERN_CHANGED", path + "/pattern", "is a pattern that the writing schema did not demand");
             }
+            if (reader.has("format") && !reader.get("format").equals(writer.get("format")) && !comparison.isLenient()) {
+                comparison.report(
+                        "FORMAT_CHANGED",
+                        path + "/format",
+                        "is a format that the writing schema did not demand" + Comparison.LENIENT_ACCEPTS);
+            }
         }
     }
 
@@ -47,7 +53,8 @@ final class ValueRules {
         }
     }
 
-    private static Optional<Set<String>> values(SchemaView schema) {
+    /** The values that a schema lists, each as a text that equal values share. */
+    static Optional<Set<String>> values(SchemaView schema) {
         return schema.values()
                 .map(values -> values.stream().map(ValueRules::text).collect(Collectors.toSet()));
     }

@@ -34,6 +34,23 @@ class JsonLeniencyTest {
         {"if":{"$ref":"#/$defs/c"},"then":false,"$defs":{"c":{"const":1}}} | {"if":{"$ref":"#/$defs/c"},"then":false,"$defs":{"c":{"const":2}}} | false | false
         {"properties":{"ab":{}}} | {"properties":{"ab":{}},"patternProperties":{"^ab$":{"type":"null"}}} | false | false
         {"type":"number"} | {"type":"string","connect.type":"bytes"} | false | false
+        {"properties":{"a":{"default":1}}} | {"properties":{"a":{"default":1}},"required":["a"]} | false | true
+        {"type":"string"} | {"type":"string","format":"email"} | false | true
+        {"format":"date"} | {"format":"date-time"} | false | true
+        {"type":"string","format":"email"} | {"type":"string"} | true | true
+        {"type":"integer"} | {"type":"integer","format":"int32"} | true | true
+        {"oneOf":[{"type":"integer"},{"type":"string"}]} | {"oneOf":[{"type":"integer"},{"type":"string"},{"type":"number"}]} | false | true
+        {"oneOf":[{"required":["a"]},{"required":["b"]}]} | {"oneOf":[{"required":["a"]},{"required":["b"]},{"required":["c"]}]} | false | true
+        {"oneOf":[{"type":"null"}]} | {"oneOf":[{"type":"null"},{"type":"null"}]} | false | true
+        {"anyOf":[{"minLength":1},{"maxLength":9}]} | {"oneOf":[{"minLength":1},{"maxLength":9}]} | false | true
+        {"type":"object","maxProperties":2,"oneOf":[{"required":["a"]},{"required":["b"]}]} | {"oneOf":[{"required":["b"]},{"required":["a"]},{"type":"null"}],"type":["object","null"]} | true | true
+        {"type":"object","oneOf":[{"properties":{"k":{"const":1}},"required":["k"]}]} | {"type":"object","oneOf":[{"properties":{"k":{"const":1}},"required":["k"]},{"properties":{"k":{"enum":[2,3]}}}]} | true | true
+        {"type":"object","required":["a"],"properties":{"a":{}},"additionalProperties":false} | {"oneOf":[{"type":"object","required":["a"],"properties":{"a":{}},"additionalProperties":false},{"type":"object","required":["b"]}]} | true | true
+        {"type":"number","maximum":0} | {"oneOf":[{"type":"number","maximum":0},{"type":"number","exclusiveMinimum":0}]} | true | true
+        {"patternProperties":{"^a":{"type":"string"}},"additionalProperties":false} | {"patternProperties":{"^a":{"type":"string"},"b$":{"type":"null"}},"additionalProperties":false} | false | true
+        {"patternProperties":{"^ab?":{"type":"string"}},"additionalProperties":false} | {"patternProperties":{"^ab?":{"type":"string"},"^ac":{"type":"null"}},"additionalProperties":false} | false | true
+        {"patternProperties":{"^s_":{"type":"string"}},"additionalProperties":false} | {"patternProperties":{"^s_":{"type":"string"},"^n_":{"type":"null"}},"additionalProperties":false} | true | true
+        {"properties":{"ab":{"type":"string"}},"additionalProperties":false} | {"properties":{"ab":{"type":"string"}},"patternProperties":{"^(?=a)":{"type":"null"}},"additionalProperties":false} | false | true
         {"type":"string","enum":["a","b"]} | {"anyOf":[{"type":"string"},{"type":"integer"}]} | true | true
         """)
     void comparesUnderBothPolicies(String writer, String reader, boolean strict, boolean lenient) {

@@ -26,6 +26,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,6 +53,48 @@ class JsonSchemaProperties {
             }
         }
         assertThat(readable).as("seed %d: pairs that say something", seed).isGreaterThan(PAIRS / 10);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2})
+    void alsoIfItGainsABranchOfOneOfOrAPattern(long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        List<String> patterns = List.of("^a", "^b", "^[ab]", "^c?", "d$", "^(?!a)");
+        int readable = 0;
+        for (int pair = 0; pair < PAIRS; pair++) {
+            ObjectNode writer = JsonText.object();
+            ObjectNode reader;
+            if (random.nextBoolean()) {
+                writer.putArray("oneOf").add(schema(random, 1)).add(schema(random, 1));
+                reader = writer.deepCopy();
+                ArrayNode branches = reader.withArray("/oneOf");
+                var _ = random.nextBoolean()
+                        ? branches.add(schema(random, 1))
+                        : branches.set(0, changed(random, branches.get(0)));
+            } else {
+                writer.put("additionalProperties", false)
+                        .putObject("patternProperties")
+                        .set(patterns.get(random.nextInt(6)), schema(random, 0));
+                reader = writer.deepCopy();
+                reader.withObject("/patternProperties").set(patterns.get(random.nextInt(6)), schema(random, 0));
+            }
+            if (parse(reader).whyItCannotRead(parse(writer)).isEmpty()) {
+                readable += reader.equals(writer) ? 0 : 1;
+                check(seed, random, writer, reader);
+            }
+        }
+        assertThat(readable).as("seed %d: pairs that say something", seed).isGreaterThan(PAIRS / 20);
+    }
+
+    @Test
+    void aLongChoiceMayGainABranch() {
+        ObjectNode writer = JsonText.object();
+        IntStream.range(0, 2_000)
+                .forEach(number -> writer.withArray("/oneOf").addObject().put("const", "C" + number));
+        ObjectNode reader = writer.deepCopy();
+        reader.withArray("/oneOf").insertObject(700).put("const", "new");
+
+        assertThat(parse(reader).whyItCannotRead(parse(writer))).isEmpty();
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -23,7 +23,7 @@ class JsonSchemaRulesTest {
         open: add property               | {"type":"object","properties":{"a":{"type":"string"}}} | {"type":"object","properties":{"a":{"type":"string"},"b":{"type":"string"}}} | false | true
         integer to number                | {"type":"integer"} | {"type":"number"} | true | false
         property becomes required        | {"type":"object","properties":{"a":{"type":"string"}}} | {"type":"object","properties":{"a":{"type":"string"}},"required":["a"]} | false | true
-        required with a default          | {"type":"object","properties":{"a":{"type":"string","default":"x"}}} | {"type":"object","properties":{"a":{"type":"string","default":"x"}},"required":["a"]} | true | true
+        required with a default          | {"type":"object","properties":{"a":{"type":"string","default":"x"}}} | {"type":"object","properties":{"a":{"type":"string","default":"x"}},"required":["a"]} | false | true
         maxLength grows                  | {"type":"string","maxLength":1} | {"type":"string","maxLength":2} | true | false
         minimum added                    | {"type":"integer"} | {"type":"integer","minimum":1} | false | true
         minimum exclusive, draft 4       | {"type":"integer","minimum":1} | {"type":"integer","minimum":1,"exclusiveMinimum":true} | false | true
@@ -52,7 +52,7 @@ class JsonSchemaRulesTest {
         condition                        | {"type":"object"} | {"type":"object","if":{"required":["a"]},"then":{"required":["b"]}} | false | true
         everything                       | {"type":"string"} | true | true | false
         nothing                          | {"type":"string"} | false | false | true
-        description only                 | {"type":"string"} | {"type":"string","description":"d","format":"email"} | true | true
+        description only                 | {"type":"string"} | {"type":"string","description":"d"} | true | true
         """)
     void judges(String change, String oldSchema, String newSchema, boolean backward, boolean forward) {
         Verdicts.check(json, oldSchema, newSchema, backward, forward);
