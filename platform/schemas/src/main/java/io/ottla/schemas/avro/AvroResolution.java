@@ -74,6 +74,7 @@ final class AvroResolution {
                 case ARRAY -> all.addAll(within("/items", reader.getElementType(), writer.getElementType()));
                 case MAP -> all.addAll(within("/values", reader.getValueType(), writer.getValueType()));
                 case RECORD -> compareRecords(reader, writer, all);
+                case ENUM -> compareEnums(reader, writer, all);
                 default -> askLibrary(reader, writer, all);
             }
         }
@@ -155,8 +156,20 @@ final class AvroResolution {
         return "/fields/" + index + "/type";
     }
 
+    /** The library searches a list for each symbol, which takes a minute for 100,000. */
+    private void compareEnums(Schema reader, Schema writer, List<Problem> all) {
+        compareNames(reader, writer, all);
+        count(writer.getEnumSymbols().size());
+        List<String> missing = writer.getEnumSymbols().stream()
+                .filter(symbol -> !reader.hasEnumSymbol(symbol))
+                .sorted()
+                .toList();
+        if (!missing.isEmpty() && (reader.getEnumDefault() == null || !reader.hasEnumSymbol(reader.getEnumDefault()))) {
+            all.add(problem(SchemaIncompatibilityType.MISSING_ENUM_SYMBOLS, "/symbols", missing.toString()));
+        }
+    }
+
     private void askLibrary(Schema reader, Schema writer, List<Problem> all) {
-        count(writer.getType() == Schema.Type.ENUM ? writer.getEnumSymbols().size() : 0);
         for (var found : SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
                 .getResult()
                 .getIncompatibilities()) {

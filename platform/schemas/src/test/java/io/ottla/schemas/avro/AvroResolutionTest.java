@@ -47,6 +47,19 @@ class AvroResolutionTest {
     }
 
     @Test
+    void comparesTheLargestEnumThatMayBeRegistered() {
+        List<String> symbols =
+                IntStream.range(0, 700_000).mapToObj(number -> "code" + number).toList();
+        Schema all = Schema.createEnum("E", null, null, symbols);
+        Schema fewer = Schema.createEnum("E", null, null, symbols.subList(1, symbols.size()));
+
+        assertThat(new AvroResolution().problems(all, fewer)).isEmpty();
+        assertThat(new AvroResolution().problems(fewer, all))
+                .extracting(AvroResolution.Problem::message)
+                .containsExactly("[code0]");
+    }
+
+    @Test
     void anAliasThatMatchesASecondFieldIsAProblem() {
         Schema both = SchemaBuilder.record("R")
                 .fields()
