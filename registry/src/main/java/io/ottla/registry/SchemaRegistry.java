@@ -1,7 +1,9 @@
 package io.ottla.registry;
 
 import io.ottla.limits.HeapAccount;
+import io.ottla.limits.Turns;
 import io.ottla.parts.SchemaIdGaps;
+import io.ottla.registry.state.Checked;
 import io.ottla.registry.state.ContextSearch;
 import io.ottla.registry.state.Decision;
 import io.ottla.registry.state.Refused;
@@ -16,31 +18,41 @@ import io.ottla.registry.store.Outcome;
 import io.ottla.registry.store.RegistrySettings;
 import io.ottla.registry.store.RegistryUnavailable;
 import io.ottla.registry.store.SchemaLog;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The schema registry. Threads and clients start at the first request. All instances on one cluster are equal: each
  * serves every request, and transactional fencing admits one writer at a time. Thread-safe.
  */
 public final class SchemaRegistry implements AutoCloseable {
-    private static final int WORKERS = 2;
+    private static final Logger logger = LoggerFactory.getLogger(SchemaRegistry.class);
+    /** Three may parse and compare schemas, each for another subject. The others stay free for plain questions. */
+    private static final int WORKERS = 5;
+
     private static final int QUESTIONS_LIMIT = 10_000;
+    private static final int LOGGED_SCOPES = 100;
 
     private final RegistrySettings settings;
     private final Registration registration;
-    private final LevelView view;
+    private final Lanes subjects = new Lanes();
+    private final Turns examinations = new Turns(2);
+    private final AtomicBoolean inheritanceChecked = new AtomicBoolean();
     private final Function<String, Optional<String>> writeRefusal;
     private final ToLongFunction<String> generation;
     private final Supplier<SchemaIdGaps> skippedIds;
@@ -52,16 +64,7 @@ public final class SchemaRegistry implements AutoCloseable {
 
     /** A registry that has not begun. */
     public SchemaRegistry(RegistrySettings settings) {
-        this(settings, () -> true);
-    }
-
-    /**
-     * A registry that may share its log with nodes of {@code ottla.version} 1.
-     *
-     * @param level2 false while such nodes may run
-     */
-    public SchemaRegistry(RegistrySettings settings, BooleanSupplier level2) {
-        this(settings, level2, topic -> Optional.empty(), topic -> 0, () -> SchemaIdGaps.NONE);
+        this(settings, topic -> Optional.empty(), topic -> 0, () -> SchemaIdGaps.NONE);
     }
 
     /**
@@ -73,7 +76,6 @@ public final class SchemaRegistry implements AutoCloseable {
      */
     public SchemaRegistry(
             RegistrySettings settings,
-            BooleanSupplier level2,
             Function<String, Optional<String>> writeRefusal,
             ToLongFunction<String> generation,
             Supplier<SchemaIdGaps> skippedIds) {
@@ -81,12 +83,12 @@ public final class SchemaRegistry implements AutoCloseable {
         this.generation = generation;
         this.writeRefusal = writeRefusal;
         this.settings = settings;
-        this.view = new LevelView(level2);
-        this.registration = new Registration(schemas, settings.schemaLimit(), level2);
+
+        this.registration = new Registration(schemas, settings.schemaLimit());
         this.room = new RegistryRoom(HeapAccount.OF_PROCESS, this::seen);
     }
 
-    /** The rules for registering, to be used in {@link #read} and {@link #write}. */
+    /** The rules for registering, to be used in {@link #examine}. */
     public Registration registration() {
         return registration;
     }
@@ -124,14 +126,61 @@ public final class SchemaRegistry implements AutoCloseable {
      * @return fails with {@link RegistryUnavailable} when the newest state cannot be had
      */
     public <T> CompletionStage<Outcome<T>> read(Function<RegistryImage, T> question) {
-        return begun().upToDate().thenApplyAsync(image -> answer(question, view.of(image)), this::work);
+        return begun().upToDate().thenCompose(image -> ask(question, image));
+    }
+
+    /** Like {@link #read}, for a question that parses or compares schemas. Such questions about one subject wait only for each other. */
+    public <T> CompletionStage<Outcome<T>> examine(SubjectName subject, Function<RegistryImage, T> question) {
+        return subjects.run(subject, () -> examineInLane(subject, question));
+    }
+
+    private <T> CompletionStage<Outcome<T>> examineInLane(SubjectName subject, Function<RegistryImage, T> question) {
+        return begun().upToDate()
+                .thenCompose(image ->
+                        examinations.hold(subject.qualified(), ForkJoinPool.commonPool(), () -> ask(question, image)));
+    }
+
+    /**
+     * Registers a schema, and answers with the version that holds it: an older one if the subject has it already. The checks run beside
+     * the log's thread. They run again if another node has changed the subject meanwhile.
+     *
+     * @param principal as for {@link #write}
+     * @param request may throw {@link Refused}, and may be called again
+     */
+    public CompletionStage<Outcome<SchemaVersion>> register(
+            String principal, SubjectName subject, Function<RegistryImage, Registration.Request> request) {
+        long deadlineNanos = System.nanoTime() + settings.timeout().toNanos();
+        Function<RegistryImage, Checked> check = image -> registration.check(image, request.apply(image));
+        return subjects.run(subject, () -> registerInLane(principal, subject, check, deadlineNanos));
+    }
+
+    private CompletionStage<Outcome<SchemaVersion>> registerInLane(
+            String principal, SubjectName subject, Function<RegistryImage, Checked> check, long deadlineNanos) {
+        return examineInLane(subject, check)
+                .thenCompose(outcome -> outcome.then(checked -> switch (checked) {
+                    case Checked.Existing(SchemaVersion version) -> Outcome.done(version);
+                    case Checked.New added ->
+                        write(principal, image -> Decision.ofOptional(added.place(image)))
+                                .thenCompose(written -> written.then(placed -> placed.map(Outcome::done)
+                                        .orElseGet(() -> {
+                                            if (System.nanoTime() - deadlineNanos > 0) {
+                                                throw new RegistryUnavailable(
+                                                        "The subject changes faster than the schema can be checked; retry the request");
+                                            }
+                                            return registerInLane(principal, subject, check, deadlineNanos);
+                                        })));
+                }));
+    }
+
+    private <T> CompletionStage<Outcome<T>> ask(Function<RegistryImage, T> question, RegistryImage image) {
+        return CompletableFuture.supplyAsync(() -> answer(question, image), this::work);
     }
 
     /**
      * Carries out a command: what it decides is in the log before the answer comes.
      *
      * @param principal whose share of the room it takes, and whom the audit log names
-     * @param command decides on the newest state; may throw {@link Refused}; may be called again when another registry was
+     * @param command decides on the newest state, while all other requests wait; may throw {@link Refused}; may be called again when another registry was
      *     faster
      * @return fails with {@link RegistryUnavailable} when it is not known whether it was carried out
      */
@@ -148,10 +197,8 @@ public final class SchemaRegistry implements AutoCloseable {
             });
         }
         SchemaTrail trail = new SchemaTrail(principal);
-        return begun().write(image -> trail.decided(room.require(
-                        principal,
-                        image,
-                        SkippedIds.decide(image, skippedIds.get(), skipped -> command.apply(view.of(skipped))))))
+        return begun().write(image -> trail.decided(
+                        room.require(principal, image, SkippedIds.decide(image, skippedIds.get(), command))))
                 .whenComplete(trail::ended);
     }
 
@@ -162,8 +209,7 @@ public final class SchemaRegistry implements AutoCloseable {
     public CompletionStage<Outcome<Optional<SchemaVersion>>> byId(SubjectName asked, int id) {
         RegistryImage seen = seen();
         Optional<SchemaVersion> known = ContextSearch.findById(seen, asked, id);
-        CompletionStage<Outcome<Optional<SchemaVersion>>> fromMemory =
-                CompletableFuture.completedFuture(new Outcome.Done<>(known));
+        CompletionStage<Outcome<Optional<SchemaVersion>>> fromMemory = Outcome.done(known);
         if (known.isPresent()
                 && !known.get().deleted()
                 && (asked.name().isEmpty() || known.get().subject().equals(asked))) {
@@ -178,7 +224,20 @@ public final class SchemaRegistry implements AutoCloseable {
                 : newest);
     }
 
-    private static <T> Outcome<T> answer(Function<RegistryImage, T> question, RegistryImage image) {
+    private void warnOfChangedInheritance(RegistryImage image) {
+        List<SubjectName> scopes = image.scopesChangedSinceLevel1();
+        if (!scopes.isEmpty()) {
+            logger.warn(
+                    "{} contexts do not inherit from /config and /mode as they did in release 0.1.0; set their configuration and mode explicitly: {}",
+                    scopes.size(),
+                    scopes.stream().limit(LOGGED_SCOPES).toList());
+        }
+    }
+
+    private <T> Outcome<T> answer(Function<RegistryImage, T> question, RegistryImage image) {
+        if (!inheritanceChecked.getAndSet(true)) {
+            warnOfChangedInheritance(image);
+        }
         try {
             return new Outcome.Done<>(question.apply(image));
         } catch (Refused refused) {

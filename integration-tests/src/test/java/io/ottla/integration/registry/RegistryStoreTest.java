@@ -69,6 +69,53 @@ class RegistryStoreTest {
     }
 
     @Test
+    void twoWritersOfOneSubjectEachCheckWhatTheOtherHasAdded(OttlaCluster cluster) {
+        try (SchemaRegistry one = registry(cluster);
+                SchemaRegistry other = registry(cluster)) {
+            List<CompletableFuture<Outcome<SchemaVersion>>> writes = new ArrayList<>();
+            for (int number = 0; number < 10; number++) {
+                writes.add(register(number % 2 == 0 ? one : other, "contested", avro("f" + number))
+                        .toCompletableFuture());
+            }
+
+            assertThat(writes.stream().map(CompletableFuture::join).filter(Outcome.Done.class::isInstance))
+                    .as("of ten schemas that exclude each other")
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void aLongCheckHoldsUpNoOtherSubject(OttlaCluster cluster) {
+        CompletableFuture<Boolean> checking = new CompletableFuture<>();
+        CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+        SubjectName slow = SubjectName.of("slow");
+        try (SchemaRegistry registry = registry(cluster)) {
+            List<CompletionStage<Outcome<SchemaVersion>>> held = Stream.generate(() ->
+                            registry.register("User:a", slow, _ -> {
+                                checking.complete(true);
+                                mayEnd.join();
+                                return Registration.Request.of(slow, SchemaContent.of(SchemaType.AVRO, avro("a")));
+                            }))
+                    .limit(100)
+                    .toList();
+            checking.join();
+
+            assertThat(answer(register(registry, "quick", avro("b"))
+                                    .toCompletableFuture()
+                                    .join())
+                            .id())
+                    .isEqualTo(1);
+            assertThat(image(registry).subjects()).containsExactly(SubjectName.of("quick"));
+
+            mayEnd.complete(true);
+            assertThat(held)
+                    .allSatisfy(write -> assertThat(
+                                    answer(write.toCompletableFuture().join()).id())
+                            .isEqualTo(2));
+        }
+    }
+
+    @Test
     void aHangingTransactionMakesItGiveNoIdTwice(OttlaCluster cluster) throws Exception {
         Map<String, Object> foreign =
                 Map.of("bootstrap.servers", cluster.bootstrapServers(), "transactional.id", "other");
@@ -204,10 +251,10 @@ class RegistryStoreTest {
 
     private static CompletionStage<Outcome<SchemaVersion>> register(
             SchemaRegistry registry, String subject, String avro) {
-        Registration registration = new Registration(registry.schemas(), 1 << 20);
+
         Registration.Request request =
                 Registration.Request.of(SubjectName.of(subject), SchemaContent.of(SchemaType.AVRO, avro));
-        return registry.write("User:a", image -> registration.register(image, request));
+        return registry.register("User:a", request.subject(), _ -> request);
     }
 
     private static RegistryImage image(SchemaRegistry registry) {

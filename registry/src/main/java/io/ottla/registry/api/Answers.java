@@ -4,15 +4,19 @@ import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.Turns;
+import io.ottla.registry.Lanes;
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.state.Decision;
+import io.ottla.registry.state.Registration;
 import io.ottla.registry.state.RegistryImage;
+import io.ottla.registry.state.SchemaVersion;
 import io.ottla.registry.store.Outcome;
 import io.ottla.registry.store.RegistryUnavailable;
 import io.ottla.web.Caller;
 import io.ottla.web.Futures;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +37,7 @@ final class Answers {
 
     private final SchemaRegistry registry;
     private final Turns turns = new Turns(CALLS_PER_USER);
+    private final Lanes subjects = new Lanes();
 
     Answers(SchemaRegistry registry) {
         this.registry = registry;
@@ -46,6 +51,22 @@ final class Answers {
     CompletionStage<HttpResponse> read(Call call, Function<RegistryImage, JsonNode> question) {
         requireAcceptable(call);
         return inTurn(call, () -> registry.read(question)).thenApply(answer -> json(call, answer));
+    }
+
+    /** Answers a question that parses or compares schemas of the call's subject. */
+    CompletionStage<HttpResponse> examine(Call call, Function<RegistryImage, JsonNode> question) {
+        requireAcceptable(call);
+        return inSubjectsTurn(call, () -> registry.examine(Paths.subject(call), question))
+                .thenApply(answer -> json(call, answer));
+    }
+
+    /** Registers a schema under the call's subject. */
+    CompletionStage<HttpResponse> register(
+            Call call, Function<RegistryImage, Registration.Request> request, Function<SchemaVersion, JsonNode> shown) {
+        requireAcceptable(call);
+        return inSubjectsTurn(
+                        call, () -> registry.register(Caller.principal(call.caller()), Paths.subject(call), request))
+                .thenApply(answer -> json(call, shown.apply(answer)));
     }
 
     /** Answers with plain text that is read from the newest state. */
@@ -62,8 +83,18 @@ final class Answers {
                 .thenApply(answer -> json(call, shown.apply(answer)));
     }
 
-    private <T> CompletionStage<T> inTurn(Call call, Supplier<CompletionStage<Outcome<T>>> ask) {
+    /** Many producers start at once, often without a login. Their calls for one subject must not take all turns of that user. */
+    private <T> CompletionStage<T> inSubjectsTurn(Call call, Supplier<CompletionStage<Outcome<T>>> ask) {
         long arrivedNanos = System.nanoTime();
+        return subjects.run(
+                List.of(Caller.principal(call.caller()), Paths.subject(call)), () -> inTurn(call, arrivedNanos, ask));
+    }
+
+    private <T> CompletionStage<T> inTurn(Call call, Supplier<CompletionStage<Outcome<T>>> ask) {
+        return inTurn(call, System.nanoTime(), ask);
+    }
+
+    private <T> CompletionStage<T> inTurn(Call call, long arrivedNanos, Supplier<CompletionStage<Outcome<T>>> ask) {
         return turns.hold(Caller.principal(call.caller()), call.system().executionContext(), () -> {
             if (System.nanoTime() - arrivedNanos > MAX_WAIT_NANOS) {
                 LimitRefusals.HTTP_CALLS.add();

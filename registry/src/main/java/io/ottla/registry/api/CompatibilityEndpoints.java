@@ -35,7 +35,7 @@ final class CompatibilityEndpoints {
 
     private CompletionStage<HttpResponse> withAll(Call call) {
         return Bodies.object(call)
-                .thenCompose(body -> answers.read(
+                .thenCompose(body -> answers.examine(
                         call,
                         image -> verdict(
                                 call,
@@ -50,7 +50,7 @@ final class CompatibilityEndpoints {
 
     private CompletionStage<HttpResponse> withOne(Call call) {
         return Bodies.object(call)
-                .thenCompose(body -> answers.read(
+                .thenCompose(body -> answers.examine(
                         call,
                         image -> verdict(
                                 call,

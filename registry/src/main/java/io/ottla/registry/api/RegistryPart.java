@@ -3,7 +3,6 @@ package io.ottla.registry.api;
 import static org.apache.kafka.common.config.ConfigDef.Importance.MEDIUM;
 import static org.apache.kafka.common.config.ConfigDef.Type.INT;
 
-import io.ottla.limits.Capability;
 import io.ottla.limits.HeapAccount;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
@@ -52,27 +51,27 @@ public final class RegistryPart implements Part {
 
     /** The same instance, for a user that leaves the replicas and settings of its topic to the nodes that write. */
     public static SchemaRegistry reader(PartContext node) {
+        return node.shared(SchemaRegistry.class, () -> separate(node));
+    }
+
+    /** A further instance, for a user whose clients reach another cluster than those of the parts. Its user closes it. */
+    public static SchemaRegistry separate(PartContext node) {
         AbstractConfig settings = node.settings(SETTINGS);
-        return node.shared(SchemaRegistry.class, () -> {
-            SchemaRegistry registry = new SchemaRegistry(
-                    RegistrySettings.of(
-                            node.clients(), settings.getInt("replication.factor"), settings.getInt("timeout.ms")),
-                    () -> node.allows(Capability.STANDARD_SCHEMAS),
-                    topic -> node.mirrors().writeRefusal(topic),
-                    topic -> node.mirrors().generation(topic)
-                            + node.topicId(topic)
-                                    .map(Uuid::getLeastSignificantBits)
-                                    .orElse(0L),
-                    node::skippedSchemaIds);
-            node.system()
-                    .scheduler()
-                    .scheduleWithFixedDelay(
-                            CATCH_UP_EVERY,
-                            CATCH_UP_EVERY,
-                            () -> catchUp(node, registry),
-                            node.system().executionContext());
-            return registry;
-        });
+        SchemaRegistry registry = new SchemaRegistry(
+                RegistrySettings.of(
+                        node.clients(), settings.getInt("replication.factor"), settings.getInt("timeout.ms")),
+                topic -> node.mirrors().writeRefusal(topic),
+                topic -> node.mirrors().generation(topic)
+                        + node.topicId(topic).map(Uuid::getLeastSignificantBits).orElse(0L),
+                node::skippedSchemaIds);
+        node.system()
+                .scheduler()
+                .scheduleWithFixedDelay(
+                        CATCH_UP_EVERY,
+                        CATCH_UP_EVERY,
+                        () -> catchUp(node, registry),
+                        node.system().executionContext());
+        return registry;
     }
 
     /** A registry reads its log when it is asked. A node that fills up reads it unasked, or other things would take its room (safety rule X2). */

@@ -60,7 +60,7 @@ final class SubjectEndpoints {
 
     private CompletionStage<HttpResponse> find(Call call) {
         return Bodies.object(call)
-                .thenCompose(body -> answers.read(call, image -> {
+                .thenCompose(body -> answers.examine(call, image -> {
                     SubjectRights.requireLookup(call, image, body);
                     SchemaVersion found = ContextSearch.first(
                             image,

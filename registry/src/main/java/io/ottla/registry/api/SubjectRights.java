@@ -26,7 +26,7 @@ public final class SubjectRights {
     /** Requires READ or WRITE on any subject that has this schema, because subjects share ids. */
     public static void requireSchema(Rights rights, RegistryImage image, SchemaVersion schema) {
         if (!mayUse(rights, schema.subject())
-                && image.uses(schema.subject().context(), schema.id()).stream()
+                && image.uses(schema.subject().context(), schema.id())
                         .noneMatch(use -> mayUse(rights, use.subject()))) {
             rights.require(AclOperation.READ, resource(schema.subject()), "a subject of schema " + schema.id());
         }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.registry.state.ContextSearch;
 import io.ottla.registry.state.Deletions;
 import io.ottla.registry.state.Lookups;
-import io.ottla.registry.state.Registration;
 import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.state.SchemaVersion;
 import io.ottla.registry.state.SubjectName;
@@ -27,13 +26,11 @@ final class VersionEndpoints {
     private final Answers answers;
     private final Lookups lookups;
     private final SchemaTexts texts;
-    private final Registration registration;
 
     VersionEndpoints(Answers answers) {
         this.answers = answers;
         this.lookups = new Lookups(answers.registry().schemas());
         this.texts = new SchemaTexts(answers.registry().schemas());
-        this.registration = answers.registry().registration();
     }
 
     List<Endpoint> all() {
@@ -65,24 +62,18 @@ final class VersionEndpoints {
     private CompletionStage<HttpResponse> register(Call call) {
         SubjectName subject = Paths.subject(call);
         return registrationBody(call)
-                .thenCompose(body -> answers.write(
+                .thenCompose(body -> answers.register(
                         call,
-                        image -> registration.register(
-                                image,
-                                Bodies.registration(
-                                        subject,
-                                        body,
-                                        Paths.flag(call, "normalize"),
-                                        propagatedTags(image, subject, body))),
+                        image -> Bodies.registration(
+                                subject, body, Paths.flag(call, "normalize"), propagatedTags(image, subject, body)),
                         schema -> registered(call, schema)));
     }
 
     private CompletionStage<HttpResponse> retag(Call call) {
         return registrationBody(call)
-                .thenCompose(body -> answers.write(
+                .thenCompose(body -> answers.register(
                         call,
-                        image -> registration.register(
-                                image, Tagging.request(version(call, image), TagBodies.newVersion(body))),
+                        image -> Tagging.request(version(call, image), TagBodies.newVersion(body)),
                         schema -> registered(call, schema)));
     }
 

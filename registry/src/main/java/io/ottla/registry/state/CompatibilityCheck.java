@@ -19,11 +19,10 @@ final class CompatibilityCheck {
     List<String> problems(RegistryImage image, SubjectName subject, Candidate candidate) {
         Config config = image.config(subject);
         CompatibilityLevel level = config.level().orElse(CompatibilityLevel.BACKWARD);
-        List<SchemaVersion> group = image.liveVersions(subject).stream()
+        List<SchemaVersion> compared = image.newestFirst(subject, false)
                 .filter(schema -> isInGroup(config, candidate.content(), schema.content()))
+                .limit(level.isTransitive() ? Long.MAX_VALUE : 1)
                 .toList();
-        List<SchemaVersion> compared =
-                level.isTransitive() || group.isEmpty() ? group : group.subList(group.size() - 1, group.size());
         List<String> result = ReservedFields.problems(config, candidate, image.latest(subject));
         result.addAll(problems(image, level, candidate, compared));
         return result;
@@ -40,15 +39,14 @@ final class CompatibilityCheck {
         return result;
     }
 
-    /** Newest first, because the newest is what most people changed. */
+    /** The versions come newest first, because the newest is what most people changed. */
     private List<String> problems(
             RegistryImage image, CompatibilityLevel level, Candidate candidate, List<SchemaVersion> compared) {
         List<String> result = new ArrayList<>();
         if (level == CompatibilityLevel.NONE) {
             return result;
         }
-        for (int index = compared.size() - 1; index >= 0; index--) {
-            SchemaVersion old = compared.get(index);
+        for (SchemaVersion old : compared) {
             List<String> found = problems(image, level, candidate, old);
             if (!found.isEmpty()) {
                 result.addAll(found);

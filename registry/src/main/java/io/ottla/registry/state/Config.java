@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
@@ -33,6 +34,14 @@ public record Config(Map<String, JsonNode> fields) {
             "overrideMetadata",
             "defaultRuleSet",
             "overrideRuleSet");
+
+    private static final Set<String> SWITCHES = Set.of(
+            "normalize",
+            "validateFields",
+            "validateNewSchemas",
+            "validateRules",
+            "compatibilityPolicy",
+            "compatibilityGroup");
 
     /** Where nothing else is set. */
     public static final Config DEFAULT = none().with(CompatibilityLevel.BACKWARD);
@@ -99,7 +108,7 @@ public record Config(Map<String, JsonNode> fields) {
     /** Only the fields that say how schemas are checked: without the level, aliases, metadata and rules. */
     Config switches() {
         Map<String, JsonNode> switches = new LinkedHashMap<>(fields);
-        switches.keySet().removeIf(field -> !field.matches("normalize|validate.*|compatibility(Policy|Group)"));
+        switches.keySet().retainAll(SWITCHES);
         return new Config(switches);
     }
 

@@ -6,9 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.pcollections.HashTreePMap;
-import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
-import org.pcollections.PSet;
+import org.pcollections.PSortedSet;
 import org.pcollections.TreePSet;
 
 /**
@@ -18,13 +17,17 @@ import org.pcollections.TreePSet;
  * @param byGuid the id by stored guid, by standard guid and by fingerprint
  * @param highest the highest id that was ever given out
  */
-record ContextIds(PMap<Integer, PSet<VersionKey>> uses, PMap<UUID, Integer> byGuid, int highest) {
+record ContextIds(PMap<Integer, PSortedSet<VersionKey>> uses, PMap<UUID, Integer> byGuid, int highest) {
     static final ContextIds NONE = new ContextIds(HashTreePMap.empty(), HashTreePMap.empty(), 0);
 
+    PSortedSet<VersionKey> usesOf(int id) {
+        PSortedSet<VersionKey> known = uses.get(id);
+        return known == null ? TreePSet.empty() : known;
+    }
+
     ContextIds plus(SchemaVersion schema) {
-        PSet<VersionKey> known = uses.containsKey(schema.id()) ? uses.get(schema.id()) : TreePSet.empty();
         return new ContextIds(
-                uses.plus(schema.id(), known.plus(schema.key())),
+                uses.plus(schema.id(), usesOf(schema.id()).plus(schema.key())),
                 byGuid.plus(schema.guid(), schema.id())
                         .plus(Guids.standard(schema.content()), schema.id())
                         .plus(schema.content().fingerprint(), schema.id()),
@@ -32,8 +35,7 @@ record ContextIds(PMap<Integer, PSet<VersionKey>> uses, PMap<UUID, Integer> byGu
     }
 
     ContextIds minus(SchemaVersion schema) {
-        PSet<VersionKey> known = uses.containsKey(schema.id()) ? uses.get(schema.id()) : HashTreePSet.empty();
-        PSet<VersionKey> rest = known.minus(schema.key());
+        PSortedSet<VersionKey> rest = usesOf(schema.id()).minus(schema.key());
         if (!rest.isEmpty()) {
             return new ContextIds(uses.plus(schema.id(), rest), byGuid, highest);
         }

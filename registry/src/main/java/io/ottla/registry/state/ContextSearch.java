@@ -57,7 +57,7 @@ public final class ContextSearch {
      * @throws Refused with 40403
      */
     public static List<SchemaVersion> uses(RegistryImage image, SubjectName asked, int id, boolean deleted) {
-        return image.uses(byId(image, asked, id).subject().context(), id).stream()
+        return image.uses(byId(image, asked, id).subject().context(), id)
                 .filter(schema -> deleted || !schema.deleted())
                 .toList();
     }

@@ -22,7 +22,7 @@ public final class Deletions {
             throw Refused.subjectNotFound(subject);
         }
         requireWritable(image, subject);
-        List<SchemaVersion> live = image.liveVersions(subject);
+        List<SchemaVersion> live = List.copyOf(image.liveVersions(subject));
         if (permanent && !live.isEmpty()) {
             throw Refused.subjectNotDeletedBefore(subject);
         }
@@ -110,9 +110,7 @@ public final class Deletions {
      * @throws Refused with 42211 if there is still something in it, be it deleted softly
      */
     public static Decision<String> context(RegistryImage image, String context) {
-        boolean empty =
-                image.subjects().stream().noneMatch(subject -> subject.context().equals(context));
-        if (!empty) {
+        if (image.hasSubjectIn(context)) {
             throw Refused.contextNotEmpty(context);
         }
         List<LogEntry> entries = new ArrayList<>();

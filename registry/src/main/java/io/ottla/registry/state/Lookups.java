@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Looks up versions and schemas within one context. */
 public final class Lookups {
@@ -57,11 +58,19 @@ public final class Lookups {
     public SchemaVersion version(RegistryImage image, SubjectName asked, String version, boolean deleted) {
         boolean latest = Versions.isLatest(version);
         int number = latest ? -1 : Versions.number(version);
-        List<SchemaVersion> versions = versions(image, asked, deleted ? Seen.ALL : Seen.LIVE);
-        return versions.stream()
-                .filter(schema -> latest ? !schema.deleted() : schema.version() == number)
-                .reduce((older, newer) -> newer)
+        SubjectName subject = existing(image, asked, deleted);
+        return (latest ? image.latest(subject) : image.version(new VersionKey(subject, number)))
+                .filter(schema -> deleted || !schema.deleted())
                 .orElseThrow(() -> Refused.versionNotFound(number));
+    }
+
+    /** The subject that a name stands for. Fails with 40401 if it has no version to be seen. */
+    private static SubjectName existing(RegistryImage image, SubjectName asked, boolean deleted) {
+        SubjectName subject = image.aliased(asked);
+        if ((deleted ? image.versions(subject) : image.liveVersions(subject)).isEmpty()) {
+            throw Refused.subjectNotFound(subject);
+        }
+        return subject;
     }
 
     /**
@@ -71,13 +80,13 @@ public final class Lookups {
      */
     public SchemaVersion find(
             RegistryImage image, SubjectName asked, SchemaContent content, boolean normalize, boolean deleted) {
-        SubjectName subject = image.aliased(asked);
-        List<SchemaVersion> versions = versions(image, subject, deleted ? Seen.ALL : Seen.LIVE);
+        SubjectName subject = existing(image, asked, deleted);
+        Predicate<SchemaVersion> seen = (deleted ? Seen.ALL : Seen.LIVE)::sees;
         Candidate candidate = candidates.asSent(image, subject, content, normalize);
-        return matcher.find(image, candidate, versions)
+        return matcher.find(image, subject, candidate, seen)
                 .or(() -> matcher.find(
-                        image, candidates.complete(image, subject, content, normalize, TagChange.NONE), versions))
-                .or(() -> matcher.findIgnoringAbsent(image, candidate, versions))
+                        image, subject, candidates.complete(image, subject, content, normalize, TagChange.NONE), seen))
+                .or(() -> matcher.findIgnoringAbsent(image, subject, candidate, seen))
                 .orElseThrow(Refused::schemaNotFound);
     }
 
@@ -88,11 +97,11 @@ public final class Lookups {
      */
     public SchemaVersion withProperties(
             RegistryImage image, SubjectName asked, Map<String, String> properties, boolean deleted) {
-        return versions(image, asked, deleted ? Seen.ALL : Seen.LIVE).stream()
+        return image.newestFirst(existing(image, asked, deleted), deleted)
                 .filter(schema -> properties.entrySet().stream()
                         .allMatch(wanted ->
                                 schema.content().property(wanted.getKey()).equals(Optional.of(wanted.getValue()))))
-                .reduce((older, newer) -> newer)
+                .findFirst()
                 .orElseThrow(Refused::schemaNotFound);
     }
 
@@ -102,18 +111,18 @@ public final class Lookups {
      * @param asked its context counts, and its name unless it is empty
      */
     public static Optional<SchemaVersion> byId(RegistryImage image, SubjectName asked, int id) {
-        List<SchemaVersion> uses = image.uses(asked.context(), id);
-        return uses.stream()
-                .filter(schema -> schema.subject().equals(asked))
+        return image.uses(asked, id)
                 .reduce((older, newer) -> newer)
-                .or(() -> uses.stream().filter(schema -> !schema.deleted()).findFirst())
-                .or(() -> uses.stream().findFirst());
+                .or(() -> image.uses(asked.context(), id)
+                        .filter(schema -> !schema.deleted())
+                        .findFirst())
+                .or(() -> image.uses(asked.context(), id).findFirst());
     }
 
     /** A schema by its guid, in whatever context it is first found. */
     public static Optional<SchemaVersion> byGuid(RegistryImage image, UUID guid) {
         return image.idsOf(guid).entrySet().stream()
-                .flatMap(id -> image.uses(id.getKey(), id.getValue()).stream())
+                .flatMap(id -> image.uses(id.getKey(), id.getValue()))
                 .findFirst();
     }
 

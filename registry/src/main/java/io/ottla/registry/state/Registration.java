@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** Registers schemas. A schema is first looked up leniently, as sent; only a new one is validated strictly. */
 public final class Registration {
     private final int textLimit;
-    private final BooleanSupplier level2;
+
     private final Candidates candidates;
     private final SchemaMatcher matcher;
-    private final Level1Protobuf level1;
+
     private final CompatibilityCheck compatibility;
 
     /**
@@ -24,14 +24,9 @@ public final class Registration {
      * @param textLimit the longest schema, in characters
      */
     public Registration(SchemaReader reader, int textLimit) {
-        this(reader, textLimit, () -> true);
-    }
 
-    /** While {@code level2} is false, new schemas get a text and a guid that nodes of {@code ottla.version} 1 read. */
-    public Registration(SchemaReader reader, int textLimit, BooleanSupplier level2) {
-        this.level2 = level2;
         this.textLimit = textLimit;
-        this.level1 = new Level1Protobuf(reader);
+
         this.matcher = new SchemaMatcher(reader);
         this.candidates = new Candidates(reader);
         this.compatibility = new CompatibilityCheck(reader);
@@ -61,11 +56,11 @@ public final class Registration {
     }
 
     /**
-     * What registering comes to: the version that holds the schema, an older one if the subject has it already.
+     * Looks for the schema in its subject, and checks a new one. That may take long.
      *
      * @throws Refused if it may not be registered
      */
-    public Decision<SchemaVersion> register(RegistryImage image, Request request) {
+    public Checked check(RegistryImage image, Request request) {
         SubjectName subject = image.aliased(request.subject());
         requireSubject(subject);
         if (request.content().text().length() > textLimit) {
@@ -73,23 +68,51 @@ public final class Registration {
         }
         Optional<SchemaVersion> asSent = existingAsSent(image, subject, request);
         if (asSent.isPresent()) {
-            return new Decision<>(List.of(), asSent.get());
+            return new Checked.Existing(asSent.get());
         }
         Candidate candidate = request.id().isPresent()
                 ? candidates.asSent(image, subject, request.content(), request.normalize())
                 : candidates.complete(image, subject, request.content(), request.normalize(), request.tags());
         Optional<SchemaVersion> same = existing(image, subject, candidate, request);
-        if (same.isEmpty() && !level2.getAsBoolean()) {
-            candidate = level1.readable(image, subject, candidate);
-            same = existing(image, subject, candidate, request);
-        }
+
         if (same.isPresent()) {
-            return new Decision<>(List.of(), same.get());
+            return new Checked.Existing(same.get());
         }
         requireMode(image, subject, request.id());
-        return request.id().isPresent()
-                ? imported(image, subject, candidate, request)
-                : appended(image, subject, candidate, request);
+        Function<RegistryImage, Decision<SchemaVersion>> placement =
+                request.id().isPresent()
+                        ? imported(image, subject, candidate, request)
+                        : appended(image, subject, candidate, request);
+        Basis basis = Basis.of(image, request, candidate);
+        return (Checked.New) newer -> Optional.of(newer)
+                .filter(now -> basis.holdsIn(Basis.of(now, request, candidate)))
+                .map(placement);
+    }
+
+    /** What the checks of a new version read. Other subjects may change meanwhile, but for those that it refers to. */
+    private record Basis(SubjectVersions versions, List<Object> others) {
+        static Basis of(RegistryImage image, Request request, Candidate candidate) {
+            SubjectName subject = image.aliased(request.subject());
+            return new Basis(
+                    image.subject(subject),
+                    List.of(
+                            subject,
+                            image.config(subject),
+                            image.mode(subject),
+                            candidate.content().references().stream()
+                                    .map(reference -> image.version(image.target(subject.context(), reference)))
+                                    .toList(),
+                            request.id().stream()
+                                    .mapToObj(id -> image.uses(subject.context(), id)
+                                            .findFirst()
+                                            .map(SchemaVersion::content))
+                                    .toList()));
+        }
+
+        @SuppressWarnings("ReferenceEquality") // Comparing the contents would walk through all versions.
+        boolean holdsIn(Basis newer) {
+            return versions == newer.versions && others.equals(newer.others);
+        }
     }
 
     /** What is wrong with registering this; empty if nothing is. */
@@ -143,12 +166,7 @@ public final class Registration {
 
     private Optional<SchemaVersion> existing(
             RegistryImage image, SubjectName subject, Candidate candidate, Request request) {
-        return matcher.find(
-                image,
-                candidate,
-                image.liveVersions(subject).stream()
-                        .filter(schema -> isAsked(request, schema))
-                        .toList());
+        return matcher.find(image, subject, candidate, schema -> !schema.deleted() && isAsked(request, schema));
     }
 
     private Candidate validated(RegistryImage image, SubjectName subject, SchemaContent content, boolean normalize) {
@@ -176,7 +194,7 @@ public final class Registration {
         }
     }
 
-    private Decision<SchemaVersion> appended(
+    private Function<RegistryImage, Decision<SchemaVersion>> appended(
             RegistryImage image, SubjectName subject, Candidate candidate, Request request) {
         candidates.validateNew(image, subject, candidate);
         List<String> problems = compatibility.problems(image, subject, candidate);
@@ -187,29 +205,30 @@ public final class Registration {
         if (request.version().isPresent() && request.version().getAsInt() != version) {
             throw Refused.invalidSchema("version " + request.version().getAsInt() + " is not the next one, " + version);
         }
-        SchemaContent content = candidate.content();
-        if (request.version().isPresent() || content.property(Metadata.VERSION).isPresent()) {
-            content = content.withContract(Metadata.withVersion(content.metadata(), version), content.ruleSet());
-        }
+        SchemaContent sent = candidate.content();
+        SchemaContent content =
+                request.version().isPresent() || sent.property(Metadata.VERSION).isPresent()
+                        ? sent.withContract(Metadata.withVersion(sent.metadata(), version), sent.ruleSet())
+                        : sent;
+        UUID guid = Guids.standard(content);
+        return newer -> put(newer, new VersionKey(subject, version), idFor(newer, subject, content), content, guid);
+    }
+
+    private static int idFor(RegistryImage image, SubjectName subject, SchemaContent content) {
         ContextIds ids = image.ids(subject.context());
         int highest = Math.max(ids.highest(), image.highestId(LogEntry.IdsUsed.EVERY_CONTEXT));
         int id = ids.idOf(content).orElse(highest + 1);
         if (id <= 0) {
             throw Refused.notPermitted("All ids of context " + subject.context() + " have been used");
         }
-        return put(
-                image,
-                new VersionKey(subject, version),
-                id,
-                content,
-                level2.getAsBoolean() ? Guids.standard(content) : content.fingerprint());
+        return id;
     }
 
-    private Decision<SchemaVersion> imported(
+    private Function<RegistryImage, Decision<SchemaVersion>> imported(
             RegistryImage image, SubjectName subject, Candidate candidate, Request request) {
         int id = request.id().getAsInt();
-        boolean taken = image.uses(subject.context(), id).stream()
-                .anyMatch(use -> matcher.find(image, candidate, List.of(use)).isEmpty());
+        boolean taken =
+                image.uses(subject.context(), id).limit(1).anyMatch(use -> !matcher.matches(image, candidate, use));
         if (taken) {
             throw Refused.notPermitted("Overwrite new schema with id " + id + " is not permitted.");
         }
@@ -221,20 +240,14 @@ public final class Registration {
         // The source registry hashed its own layout of a .proto file, which is the text as sent.
         SchemaContent hashed =
                 candidate.content().type() == SchemaType.PROTOBUF ? request.content() : candidate.content();
-        return put(
-                image,
-                new VersionKey(subject, version),
-                id,
-                candidate.content(),
-                level2.getAsBoolean()
-                        ? Guids.standard(hashed)
-                        : candidate.content().fingerprint());
+        UUID guid = Guids.standard(hashed);
+        return newer -> put(newer, new VersionKey(subject, version), id, candidate.content(), guid);
     }
 
     private static int nextVersion(RegistryImage image, SubjectName subject) {
-        return image.versions(subject).stream()
-                        .mapToInt(SchemaVersion::version)
-                        .max()
+        return image.newestFirst(subject, true)
+                        .findFirst()
+                        .map(SchemaVersion::version)
                         .orElse(0)
                 + 1;
     }
@@ -243,18 +256,15 @@ public final class Registration {
     private static Decision<SchemaVersion> put(
             RegistryImage image, VersionKey key, int id, SchemaContent content, UUID newGuid) {
         String context = key.subject().context();
-        UUID guid = image.uses(context, id).stream()
-                .findFirst()
-                .map(SchemaVersion::guid)
-                .orElse(newGuid);
+        UUID guid = image.uses(context, id).findFirst().map(SchemaVersion::guid).orElse(newGuid);
         SchemaVersion schema = new SchemaVersion(key.subject(), key.version(), id, content, false, 0, guid);
         List<LogEntry> entries = new ArrayList<>();
-        if (!image.contexts().contains(context)) {
+        if (!image.hasContext(context)) {
             entries.add(new LogEntry.ContextPut(context));
         }
         entries.add(new LogEntry.SchemaPut(schema));
-        image.versions(key.subject()).stream()
-                .filter(old -> old.deleted() && old.id() == id && old.version() < key.version())
+        image.uses(key.subject(), id)
+                .filter(old -> old.deleted() && old.version() < key.version())
                 .filter(old -> image.referrers(old.key(), Lookups.Seen.ALL).isEmpty())
                 .forEach(old -> entries.add(new LogEntry.SchemaRemoved(old.key())));
         return new Decision<>(entries, schema);

@@ -3,7 +3,6 @@ package io.ottla.registry.state;
 import io.ottla.schemas.Reference;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -16,66 +15,72 @@ import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
 import org.pcollections.PSet;
 import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
 import org.pcollections.TreePMap;
 
 /** The registry's state at one offset of its log. Immutable; {@link Replay} builds the next image. */
 public final class RegistryImage {
     /** Nothing at all. */
     public static final RegistryImage EMPTY = new RegistryImage(
-            TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePSet.empty());
+            TreePMap.empty(),
+            HashTreePMap.empty(),
+            HashTreePMap.empty(),
+            HashTreePMap.empty(),
+            HashTreePMap.empty(),
+            HashTreePSet.empty());
 
-    final PSortedMap<SubjectName, PSortedMap<Integer, SchemaVersion>> subjects;
+    final PSortedMap<SubjectName, SubjectVersions> subjects;
+    /** The versions that have a reference, by the version that it names. That may be -1, for the latest. */
+    final PMap<VersionKey, PSortedSet<VersionKey>> referrers;
+
     final PMap<String, ContextIds> ids;
     final PMap<SubjectName, Config> configs;
     final PMap<SubjectName, Mode> modes;
     final PSet<String> namedContexts;
-    private final boolean level1;
 
     RegistryImage(
-            PSortedMap<SubjectName, PSortedMap<Integer, SchemaVersion>> subjects,
+            PSortedMap<SubjectName, SubjectVersions> subjects,
+            PMap<VersionKey, PSortedSet<VersionKey>> referrers,
             PMap<String, ContextIds> ids,
             PMap<SubjectName, Config> configs,
             PMap<SubjectName, Mode> modes,
             PSet<String> namedContexts) {
-        this(subjects, ids, configs, modes, namedContexts, false);
-    }
-
-    private RegistryImage(
-            PSortedMap<SubjectName, PSortedMap<Integer, SchemaVersion>> subjects,
-            PMap<String, ContextIds> ids,
-            PMap<SubjectName, Config> configs,
-            PMap<SubjectName, Mode> modes,
-            PSet<String> namedContexts,
-            boolean level1) {
-        this.level1 = level1;
         this.subjects = subjects;
+        this.referrers = referrers;
         this.ids = ids;
         this.configs = configs;
         this.modes = modes;
         this.namedContexts = namedContexts;
     }
 
+    SubjectVersions subject(SubjectName subject) {
+        SubjectVersions versions = subjects.get(subject);
+        return versions == null ? SubjectVersions.NONE : versions;
+    }
+
     /** Every version of a subject, deleted ones too, in their order; empty if there is no such subject. */
     public Collection<SchemaVersion> versions(SubjectName subject) {
-        Map<Integer, SchemaVersion> versions = subjects.get(subject);
-        return versions == null ? List.of() : versions.values();
+        return subject(subject).all().values();
     }
 
     /** The versions of a subject that are not deleted, in their order. */
-    public List<SchemaVersion> liveVersions(SubjectName subject) {
-        return versions(subject).stream().filter(schema -> !schema.deleted()).toList();
+    public Collection<SchemaVersion> liveVersions(SubjectName subject) {
+        return subject(subject).live().values();
+    }
+
+    /** The versions of a subject, the newest first. The stream is lazy. */
+    public Stream<SchemaVersion> newestFirst(SubjectName subject, boolean deletedToo) {
+        return subject(subject).newestFirst(deletedToo);
     }
 
     /** The version at a place, deleted or not. */
     public Optional<SchemaVersion> version(VersionKey key) {
-        SortedMap<Integer, SchemaVersion> versions = subjects.get(key.subject());
-        return versions == null ? Optional.empty() : Optional.ofNullable(versions.get(key.version()));
+        return Optional.ofNullable(subject(key.subject()).all().get(key.version()));
     }
 
     /** The newest version that is not deleted. */
     public Optional<SchemaVersion> latest(SubjectName subject) {
-        List<SchemaVersion> live = liveVersions(subject);
-        return live.isEmpty() ? Optional.empty() : Optional.of(live.get(live.size() - 1));
+        return newestFirst(subject, false).findFirst();
     }
 
     /** All subjects, those without live versions too, in order. */
@@ -85,15 +90,27 @@ public final class RegistryImage {
 
     /** Every version of everything. */
     public Stream<SchemaVersion> all() {
-        return subjects.values().stream().flatMap(versions -> versions.values().stream());
+        return subjects.values().stream().flatMap(versions -> versions.all().values().stream());
     }
 
-    /** Where an id is used, in the order of subjects and versions. */
-    public List<SchemaVersion> uses(String context, int id) {
-        PSet<VersionKey> keys = ids(context).uses().get(id);
-        return keys == null
-                ? List.of()
-                : keys.stream().map(this::version).flatMap(Optional::stream).toList();
+    /** Where an id is used, in the order of subjects and versions. The stream is lazy. */
+    public Stream<SchemaVersion> uses(String context, int id) {
+        return versionsAt(ids(context).usesOf(id));
+    }
+
+    /** The versions of one subject that have an id, in their order. */
+    Stream<SchemaVersion> uses(SubjectName subject, int id) {
+        return versionsAt(ids(subject.context())
+                .usesOf(id)
+                .subSet(
+                        new VersionKey(subject, Integer.MIN_VALUE),
+                        true,
+                        new VersionKey(subject, Integer.MAX_VALUE),
+                        true));
+    }
+
+    private Stream<SchemaVersion> versionsAt(Collection<VersionKey> keys) {
+        return keys.stream().map(this::version).flatMap(Optional::stream);
     }
 
     /** The ids of a content in each context that has it. */
@@ -117,24 +134,40 @@ public final class RegistryImage {
     public SortedSet<String> contexts() {
         SortedSet<String> contexts = new TreeSet<>(namedContexts);
         contexts.add(SubjectName.DEFAULT_CONTEXT);
-        subjects.keySet().forEach(subject -> contexts.add(subject.context()));
+        ids.keySet().stream().filter(this::hasSubjectIn).forEach(contexts::add);
         return contexts;
     }
 
-    /** A view with the inheritance of {@code ottla.version} 1: field by field, and from the default context to all others. */
-    public RegistryImage atLevel1() {
-        return new RegistryImage(subjects, ids, configs, modes, namedContexts, true);
+    /** Whether it is among the {@link #contexts}. */
+    boolean hasContext(String context) {
+        return context.equals(SubjectName.DEFAULT_CONTEXT) || namedContexts.contains(context) || hasSubjectIn(context);
     }
 
-    /** The scopes whose effective configuration or mode differs in {@link #atLevel1}. */
-    public List<SubjectName> scopesChangedByUpgrade() {
-        RegistryImage before = atLevel1();
-        return Stream.concat(
-                        configs.keySet().stream(), contexts().stream().map(context -> new SubjectName(context, "")))
-                .filter(scope -> !config(scope).equals(before.config(scope)) || mode(scope) != before.mode(scope))
-                .distinct()
-                .sorted()
+    boolean hasSubjectIn(String context) {
+        SubjectName first = context.startsWith(".") ? subjects.ceilingKey(new SubjectName(context, "")) : null;
+        return first != null && first.context().equals(context);
+    }
+
+    /**
+     * The scopes that took a setting or their mode from {@code /config} or {@code /mode} at {@code ottla.version} 1, and do not now. Empty
+     * unless a schema was registered at that level.
+     */
+    public List<SubjectName> scopesChangedSinceLevel1() {
+        Config global = ownConfig(SubjectName.GLOBAL).orElse(Config.none());
+        List<SubjectName> changed = contexts().stream()
+                .map(context -> new SubjectName(context, ""))
+                .filter(scope -> !config(scope)
+                                .equals(ownConfig(scope)
+                                        .orElse(Config.none())
+                                        .inheriting(global)
+                                        .withDefaultLevel())
+                        || mode(scope)
+                                != ownMode(scope)
+                                        .or(() -> ownMode(SubjectName.GLOBAL))
+                                        .orElse(Mode.READWRITE))
+                .filter(scope -> !scope.equals(SubjectName.GLOBAL))
                 .toList();
+        return !changed.isEmpty() && all().anyMatch(SchemaVersion::isFromLevel1) ? changed : List.of();
     }
 
     /** The configuration of exactly this scope. */
@@ -143,23 +176,18 @@ public final class RegistryImage {
     }
 
     /**
-     * The effective configuration. The first of the subject's, its context's and that of all contexts applies. A
-     * subject's own takes its missing switches from {@code /config}, as in Confluent's registry.
+     * The effective configuration. Each field is the subject's own, else its context's, else that of all contexts. A subject with a
+     * configuration takes the switches that are still missing from {@code /config}, as in Confluent's registry.
      */
     public Config config(SubjectName subject) {
-        if (level1) {
-            return Stream.of(subject.ofContext(), SubjectName.GLOBAL)
-                    .flatMap(scope -> ownConfig(scope).stream())
-                    .reduce(ownConfig(subject).orElse(Config.none()), Config::inheriting)
-                    .withDefaultLevel();
-        }
-        return ownConfig(subject)
-                .map(own -> own.inheriting(
-                        ownConfig(SubjectName.GLOBAL).orElse(Config.none()).switches()))
-                .or(() -> ownConfig(subject.ofContext()))
-                .or(() -> ownConfig(SubjectName.ALL_CONTEXTS))
-                .map(Config::withDefaultLevel)
-                .orElse(Config.DEFAULT);
+        Optional<Config> own = ownConfig(subject);
+        Config inherited = Stream.of(subject.ofContext(), SubjectName.ALL_CONTEXTS)
+                .flatMap(scope -> ownConfig(scope).stream())
+                .reduce(own.orElse(Config.none()), Config::inheriting);
+        Config switches = own.flatMap(_ -> ownConfig(SubjectName.GLOBAL))
+                .orElse(Config.none())
+                .switches();
+        return inherited.inheriting(switches).withDefaultLevel();
     }
 
     /** The mode of exactly this scope. */
@@ -171,20 +199,19 @@ public final class RegistryImage {
     public Mode mode(SubjectName subject) {
         return ownMode(subject)
                 .or(() -> ownMode(subject.ofContext()))
-                .or(() -> ownMode(level1 ? SubjectName.GLOBAL : SubjectName.ALL_CONTEXTS))
+                .or(() -> ownMode(SubjectName.ALL_CONTEXTS))
                 .orElse(Mode.READWRITE);
     }
 
     /** The versions that refer to this one. */
     public List<SchemaVersion> referrers(VersionKey key, Lookups.Seen seen) {
-        return all().filter(schema -> seen.sees(schema) && refersTo(schema, key))
+        boolean isLatest = latest(key.subject()).map(SchemaVersion::key).equals(Optional.of(key));
+        return Stream.of(key, isLatest ? new VersionKey(key.subject(), -1) : key)
+                .flatMap(named -> Stream.ofNullable(referrers.get(named)))
+                .flatMap(this::versionsAt)
+                .filter(seen::sees)
+                .distinct()
                 .toList();
-    }
-
-    private boolean refersTo(SchemaVersion schema, VersionKey key) {
-        return schema.content().references().stream()
-                .anyMatch(reference ->
-                        target(schema.subject().context(), reference).equals(key));
     }
 
     /** The version that a reference in this context points to. Version -1 means the latest one. */
@@ -199,7 +226,10 @@ public final class RegistryImage {
     /** All versions of a subject or of a whole context, including soft-deleted ones. */
     List<SchemaVersion> within(SubjectName scope) {
         return scope.name().isEmpty()
-                ? all().filter(schema -> schema.subject().isWithin(scope)).toList()
+                ? subjects.tailMap(scope, true).entrySet().stream()
+                        .takeWhile(subject -> subject.getKey().isWithin(scope))
+                        .flatMap(subject -> subject.getValue().all().values().stream())
+                        .toList()
                 : List.copyOf(versions(scope));
     }
 

@@ -18,8 +18,9 @@ public final class RegistryRoom implements AutoCloseable {
     private final Map<SubjectName, String> payers = new HashMap<>();
 
     private RegistryImage counted = RegistryImage.EMPTY;
+    private boolean exact = true;
 
-    /** The account follows what {@code seen} gives. */
+    /** The account follows what {@code seen} gives, every second. In between, it gets what each decision adds. */
     public RegistryRoom(HeapAccount heap, Supplier<RegistryImage> seen) {
         this.tally = heap.tally(_ -> count(seen.get()));
     }
@@ -39,7 +40,10 @@ public final class RegistryRoom implements AutoCloseable {
         if (added <= 0 || subject.isEmpty()) {
             return decision;
         }
-        count(image);
+        if (counted.subjects.isEmpty()) {
+            // The registry has been loaded since the last count.
+            count(image);
+        }
         Holder holder = Holder.of(
                 HeapShare.SCHEMAS,
                 payers.getOrDefault(subject.get(), principal),
@@ -50,6 +54,9 @@ public final class RegistryRoom implements AutoCloseable {
                     + " Only a permanent deletion frees a schema's memory.");
         }
         payers.putIfAbsent(subject.get(), principal);
+        // The next count corrects this if the write fails.
+        tally.add(holder, added);
+        exact = false;
         return decision;
     }
 
@@ -68,10 +75,11 @@ public final class RegistryRoom implements AutoCloseable {
 
     @SuppressWarnings("ReferenceEquality") // Comparing the contents would take as long as counting them.
     private synchronized void count(RegistryImage image) {
-        if (image == counted) {
+        if (image == counted && exact) {
             return;
         }
         counted = image;
+        exact = true;
         Map<SubjectName, Long> bySubject = new HashMap<>();
         SchemaMemory.stored(image, (subject, bytes) -> bySubject.merge(subject, bytes, Long::sum));
         payers.keySet().retainAll(bySubject.keySet());

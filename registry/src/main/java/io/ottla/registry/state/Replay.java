@@ -1,9 +1,11 @@
 package io.ottla.registry.state;
 
+import io.ottla.schemas.Reference;
+import java.util.function.UnaryOperator;
 import org.pcollections.PMap;
 import org.pcollections.PSet;
-import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
+import org.pcollections.PSortedSet;
+import org.pcollections.TreePSet;
 
 /** Builds the state by replaying the log. Nothing else changes the state. */
 public final class Replay {
@@ -26,23 +28,25 @@ public final class Replay {
         };
     }
 
-    private static RegistryImage put(RegistryImage image, SchemaVersion schema) {
-        PSortedMap<Integer, SchemaVersion> versions = image.subjects.get(schema.subject());
-        PSortedMap<Integer, SchemaVersion> others = versions == null ? TreePMap.empty() : versions;
-        ContextIds ids = image.ids(schema.subject().context());
-        SchemaVersion before = others.get(schema.version());
-        ContextIds without = before == null ? ids : ids.minus(before);
-        return withSchemas(image, schema.subject(), others.plus(schema.version(), schema), without.plus(schema));
+    private static RegistryImage put(RegistryImage before, SchemaVersion schema) {
+        RegistryImage image = remove(before, schema.key());
+        return withSchemas(
+                image,
+                schema,
+                image.subject(schema.subject()).plus(schema),
+                image.ids(schema.subject().context()).plus(schema),
+                referrers -> referrers.plus(schema.key()));
     }
 
     private static RegistryImage remove(RegistryImage image, VersionKey key) {
-        PSortedMap<Integer, SchemaVersion> versions = image.subjects.get(key.subject());
-        SchemaVersion before = versions == null ? null : versions.get(key.version());
-        if (versions == null || before == null) {
-            return image;
-        }
-        ContextIds ids = image.ids(key.subject().context()).minus(before);
-        return withSchemas(image, key.subject(), versions.minus(key.version()), ids);
+        return image.version(key)
+                .map(schema -> withSchemas(
+                        image,
+                        schema,
+                        image.subject(key.subject()).minus(key.version()),
+                        image.ids(key.subject().context()).minus(schema),
+                        referrers -> referrers.minus(key)))
+                .orElse(image);
     }
 
     private static RegistryImage delete(RegistryImage image, LogEntry.SubjectDeleted deleted) {
@@ -73,13 +77,27 @@ public final class Replay {
                 ids = ids.plus(context, image.ids(context).usedUpTo(highest));
             }
         }
-        return new RegistryImage(image.subjects, ids, image.configs, image.modes, image.namedContexts);
+        return new RegistryImage(image.subjects, image.referrers, ids, image.configs, image.modes, image.namedContexts);
     }
 
+    /** {@code change} makes the referrers of each version that the schema refers to. */
     private static RegistryImage withSchemas(
-            RegistryImage image, SubjectName subject, PSortedMap<Integer, SchemaVersion> versions, ContextIds ids) {
+            RegistryImage image,
+            SchemaVersion schema,
+            SubjectVersions versions,
+            ContextIds ids,
+            UnaryOperator<PSortedSet<VersionKey>> change) {
+        SubjectName subject = schema.subject();
+        PMap<VersionKey, PSortedSet<VersionKey>> referrers = image.referrers;
+        for (Reference reference : schema.content().references()) {
+            VersionKey named =
+                    new VersionKey(SubjectName.within(subject.context(), reference.subject()), reference.version());
+            PSortedSet<VersionKey> changed = change.apply(referrers.getOrDefault(named, TreePSet.empty()));
+            referrers = changed.isEmpty() ? referrers.minus(named) : referrers.plus(named, changed);
+        }
         return new RegistryImage(
-                versions.isEmpty() ? image.subjects.minus(subject) : image.subjects.plus(subject, versions),
+                versions.all().isEmpty() ? image.subjects.minus(subject) : image.subjects.plus(subject, versions),
+                referrers,
                 image.ids.plus(subject.context(), ids),
                 image.configs,
                 image.modes,
@@ -87,14 +105,14 @@ public final class Replay {
     }
 
     private static RegistryImage withConfigs(RegistryImage image, PMap<SubjectName, Config> configs) {
-        return new RegistryImage(image.subjects, image.ids, configs, image.modes, image.namedContexts);
+        return new RegistryImage(image.subjects, image.referrers, image.ids, configs, image.modes, image.namedContexts);
     }
 
     private static RegistryImage withModes(RegistryImage image, PMap<SubjectName, Mode> modes) {
-        return new RegistryImage(image.subjects, image.ids, image.configs, modes, image.namedContexts);
+        return new RegistryImage(image.subjects, image.referrers, image.ids, image.configs, modes, image.namedContexts);
     }
 
     private static RegistryImage withContexts(RegistryImage image, PSet<String> contexts) {
-        return new RegistryImage(image.subjects, image.ids, image.configs, image.modes, contexts);
+        return new RegistryImage(image.subjects, image.referrers, image.ids, image.configs, image.modes, contexts);
     }
 }

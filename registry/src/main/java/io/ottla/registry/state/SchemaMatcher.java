@@ -1,82 +1,71 @@
 package io.ottla.registry.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.schemas.InvalidSchema;
-import io.ottla.schemas.ParsedSchema;
+import io.ottla.registry.state.FormIndex.Form;
 import io.ottla.schemas.SchemaType;
 import io.ottla.schemas.protobuf.KnownFiles;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the registered version that holds a client's schema. */
 final class SchemaMatcher {
-    private final SchemaReader reader;
+    private final FormIndex forms;
 
     SchemaMatcher(SchemaReader reader) {
-        this.reader = reader;
+        forms = reader.forms;
     }
 
-    /** The newest version with the same schema, metadata and rules. An identical version wins over an equivalent one. */
-    Optional<SchemaVersion> find(RegistryImage image, Candidate candidate, List<SchemaVersion> versions) {
-        SchemaContent wanted = candidate.content();
-        return newest(versions, schema -> wanted.equals(schema.content()))
-                .or(() -> newest(
-                        versions,
-                        schema -> sameMetadata(wanted, schema)
-                                && sameRules(wanted, schema)
-                                && sameSchema(image, candidate, schema)));
+    /** The newest wanted version with the same schema, metadata and rules. An identical version wins over an equivalent one. */
+    Optional<SchemaVersion> find(
+            RegistryImage image, SubjectName subject, Candidate candidate, Predicate<SchemaVersion> wanted) {
+        return forms.find(image, subject, candidate, Form.TEXT)
+                .filter(wanted.and(schema -> candidate.content().equals(schema.content())))
+                .findFirst()
+                .or(() -> forms.find(image, subject, candidate, identity(candidate))
+                        .filter(wanted.and(schema -> sameButForTheText(image, candidate.content(), schema)))
+                        .findFirst());
     }
 
-    /** As {@link #find}, but metadata and rules count only if the candidate has them, and .proto files of level 1 match loosely. */
-    Optional<SchemaVersion> findIgnoringAbsent(RegistryImage image, Candidate candidate, List<SchemaVersion> versions) {
-        SchemaContent wanted = candidate.content();
-        return newest(
-                versions,
-                schema -> (wanted.metadata() == null || sameMetadata(wanted, schema))
-                        && (wanted.ruleSet() == null || sameRules(wanted, schema))
-                        && (sameSchema(image, candidate, schema) || sameLevel1File(image, candidate, schema)));
+    /** Whether {@link #find} would take this version. */
+    boolean matches(RegistryImage image, Candidate candidate, SchemaVersion schema) {
+        return candidate.content().equals(schema.content())
+                || (sameButForTheText(image, candidate.content(), schema)
+                        && forms.hasForm(image, schema, candidate, identity(candidate)));
     }
 
-    private static Optional<SchemaVersion> newest(List<SchemaVersion> versions, Predicate<SchemaVersion> test) {
-        return versions.stream()
-                .sorted(Comparator.comparingInt(SchemaVersion::version).reversed())
-                .filter(test)
-                .findFirst();
+    /**
+     * As {@link #find}, but metadata and rules count only if the candidate has them. Level 1 stored .proto files with maps inlined and
+     * type names shortened, so those match by their normalized text.
+     */
+    Optional<SchemaVersion> findIgnoringAbsent(
+            RegistryImage image, SubjectName subject, Candidate candidate, Predicate<SchemaVersion> wanted) {
+        SchemaContent content = candidate.content();
+        Stream<SchemaVersion> ofLevel1 = content.type() == SchemaType.PROTOBUF
+                ? forms.find(image, subject, candidate, Form.NORMALIZED_TEXT).filter(SchemaVersion::isFromLevel1)
+                : Stream.empty();
+        return Stream.concat(forms.find(image, subject, candidate, identity(candidate)), ofLevel1)
+                .filter(wanted)
+                .filter(schema -> (content.metadata() == null || sameMetadata(content, schema))
+                        && (content.ruleSet() == null || sameRules(content, schema))
+                        && (content.references().isEmpty() || sameReferences(image, content, schema)))
+                .max(Comparator.comparingInt(SchemaVersion::version));
     }
 
-    private boolean sameSchema(RegistryImage image, Candidate candidate, SchemaVersion schema) {
-        return sameForm(
-                image,
-                candidate,
-                schema,
-                candidate.normalized() ? ParsedSchema::normalizedIdentity : ParsedSchema::identity);
-    }
-
-    /** Level 1 stored .proto files with maps inlined and type names shortened. */
-    private boolean sameLevel1File(RegistryImage image, Candidate candidate, SchemaVersion schema) {
-        return schema.content().type() == SchemaType.PROTOBUF
-                && schema.isFromLevel1()
-                && sameForm(image, candidate, schema, ParsedSchema::normalizedText);
+    private static Form identity(Candidate candidate) {
+        return candidate.normalized() ? Form.NORMALIZED_IDENTITY : Form.IDENTITY;
     }
 
     /** A schema without references also matches a version that references the types it writes out. */
-    private boolean sameForm(
-            RegistryImage image, Candidate candidate, SchemaVersion schema, Function<ParsedSchema, String> form) {
-        SchemaContent wanted = candidate.content();
-        try {
-            return wanted.type() == schema.content().type()
-                    && (wanted.references().isEmpty() || sameReferences(image, wanted, schema))
-                    && form.apply(candidate.parsed()).equals(form.apply(reader.read(image, schema)));
-        } catch (Refused | InvalidSchema unreadable) {
-            // An unreadable version from another registry must not hide the other versions.
-            return false;
-        }
+    private static boolean sameButForTheText(RegistryImage image, SchemaContent wanted, SchemaVersion schema) {
+        return sameMetadata(wanted, schema)
+                && sameRules(wanted, schema)
+                && (wanted.references().isEmpty() || sameReferences(image, wanted, schema));
     }
 
     /** A client may leave out the references to built-in .proto files. */

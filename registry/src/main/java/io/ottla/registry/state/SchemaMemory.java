@@ -81,7 +81,7 @@ public final class SchemaMemory {
 
     /** What the registry holds for each subject or context. */
     static void stored(RegistryImage image, ObjLongConsumer<SubjectName> bytes) {
-        image.all().forEach(schema -> bytes.accept(schema.subject(), stored(schema)));
+        image.subjects.forEach((subject, versions) -> bytes.accept(subject, versions.bytes()));
         image.configs.forEach((scope, config) -> bytes.accept(scope, stored(scope, config)));
         image.modes.keySet().forEach(scope -> bytes.accept(scope, stored(scope)));
     }

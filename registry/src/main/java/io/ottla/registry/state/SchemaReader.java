@@ -22,6 +22,9 @@ public final class SchemaReader {
     private final LruCache<Key, ParsedSchema> cache =
             SchemaMemory.cache(CACHED, 1, (key, parsed) -> SchemaMemory.parsed(key.text(), key.references()));
 
+    /** The index that all lookups share. */
+    final FormIndex forms = new FormIndex(this);
+
     private record Key(SchemaType type, String text, List<NamedSchema> references, boolean strict) {}
 
     /**

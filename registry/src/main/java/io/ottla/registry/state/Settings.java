@@ -30,10 +30,16 @@ public final class Settings {
         requireWritable(image, scope);
         boolean global = scope.equals(SubjectName.GLOBAL) || scope.equals(SubjectName.ALL_CONTEXTS);
         Config had = image.ownConfig(scope)
-                .or(() -> global ? Optional.of(Config.DEFAULT) : Optional.empty())
+                .or(() -> global ? Optional.of(Config.none()) : Optional.empty())
                 .orElseThrow(() -> Refused.subjectNotFound(scope));
         boolean set = image.ownConfig(scope).isPresent();
-        return new Decision<>(set ? List.of(new LogEntry.ConfigRemoved(scope)) : List.of(), had.withDefaultLevel());
+        return new Decision<>(
+                set ? List.of(new LogEntry.ConfigRemoved(scope)) : List.of(), withItsLevel(image, scope, had));
+    }
+
+    /** Clients expect a level in each configuration, so one that sets none shows the level that it inherits. */
+    private static Config withItsLevel(RegistryImage image, SubjectName scope, Config own) {
+        return own.with(image.config(scope).level().orElseThrow());
     }
 
     /**
@@ -45,9 +51,7 @@ public final class Settings {
     public static Config config(RegistryImage image, SubjectName scope, boolean inherit) {
         return inherit || scope.equals(SubjectName.GLOBAL)
                 ? image.config(scope)
-                : image.ownConfig(scope)
-                        .orElseThrow(() -> Refused.noConfig(scope))
-                        .withDefaultLevel();
+                : withItsLevel(image, scope, image.ownConfig(scope).orElseThrow(() -> Refused.noConfig(scope)));
     }
 
     /**

@@ -28,7 +28,7 @@ class ConfigEffectsTest {
     }
 
     @Test
-    void aSubjectWithItsOwnLevelKeepsTheGlobalSwitches() {
+    void aSubjectInheritsEachSettingThatItHasNotSet() {
         model.configure(
                 "",
                 "{'normalize':true,'compatibilityPolicy':'LENIENT','validateFields':true,'defaultMetadata':{'properties':{'a':'b'}}}");
@@ -37,20 +37,21 @@ class ConfigEffectsTest {
         Config config = model.image.config(SubjectName.of("s"));
 
         assertThat(config.fields())
-                .containsOnlyKeys("normalize", "compatibilityPolicy", "validateFields", Config.LEVEL);
+                .containsOnlyKeys(
+                        "normalize", "compatibilityPolicy", "validateFields", "defaultMetadata", Config.LEVEL);
         assertThat(List.of(config.flag("normalize"), config.isLenient(), config.flag("validateFields")))
                 .containsExactly(true, true, false);
     }
 
     @Test
-    void aSubjectWithItsOwnConfigurationInheritsNoLevel() {
-        model.level("", CompatibilityLevel.FULL);
+    void anotherSettingDoesNotLowerASubjectsLevel() {
+        model.level("", CompatibilityLevel.FULL_TRANSITIVE);
+        model.register("s", record("a"));
         model.configure("s", "{'normalize':true}");
 
         assertThat(Settings.config(model.image, SubjectName.of("s"), false).level())
-                .contains(CompatibilityLevel.BACKWARD);
-        assertThat(model.image.config(SubjectName.of("s")).level()).contains(CompatibilityLevel.BACKWARD);
-        assertThat(model.image.config(SubjectName.of("other")).level()).contains(CompatibilityLevel.FULL);
+                .contains(CompatibilityLevel.FULL_TRANSITIVE);
+        assertRejected(40901, () -> model.register("s", record("b!")));
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.ottla.schemas.SchemaType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Schemas and settings of {@code ottla.version} 1, before and after the upgrade. */
+/** Schemas and settings that were stored at {@code ottla.version} 1. */
 class Level1Test {
     private static final SchemaContent INLINE = proto("message M { map<string, string> m = 1; message A {} }");
     private static final SchemaContent EXPLICIT = proto("message M { repeated .M.MEntry m = 1;"
@@ -30,26 +30,25 @@ class Level1Test {
     }
 
     @Test
-    void level1StoresOnlyWhatItsNodesParse() {
-        Model.assertRejected(42201, () -> registerAtLevel1(proto("import '" + MONEY + "';")));
-        SchemaContent dotted = proto("package p; message M { repeated .p.M m = 1; }");
-        SchemaVersion stored = registerAtLevel1(dotted);
-        assertThat(stored.content().text()).contains("repeated p.M m");
-        assertThat(registerAtLevel1(dotted)).isEqualTo(stored);
-        assertThat(model.find("s", dotted)).isEqualTo(stored);
-        assertThat(model.register("map", EXPLICIT).content().text()).contains("repeated MEntry m");
+    void lookupFindsTheShortenedNamesOfLevel1() {
+        SchemaVersion stored = registerAtLevel1(proto("package p; message M { repeated p.M m = 1; }"));
+
+        assertThat(model.find("s", proto("package p; message M { repeated .p.M m = 1; }")))
+                .isEqualTo(stored);
     }
 
     @Test
-    void level1InheritsByFieldAndFromTheDefaultContext() {
+    void contextsThatInheritedFromTheDefaultOneAreNamed() {
         model.register(":.c:s", INLINE);
         model.level("", CompatibilityLevel.FULL);
         model.configure("s", "{'normalize':true}");
-        model.mode("", "READONLY", false);
-        RegistryImage before = model.image.atLevel1();
-        assertThat(before.config(SubjectName.of("s")).level()).contains(CompatibilityLevel.FULL);
-        assertThat(before.mode(SubjectName.of(":.c:s"))).isEqualTo(Mode.READONLY);
-        assertThat(model.image.scopesChangedByUpgrade()).containsExactly(SubjectName.of("s"), SubjectName.of(":.c:"));
+        assertThat(model.image.scopesChangedSinceLevel1())
+                .as("without a schema of that level")
+                .isEmpty();
+
+        registerAtLevel1(INLINE);
+
+        assertThat(model.image.scopesChangedSinceLevel1()).containsExactly(SubjectName.of(":.c:"));
     }
 
     @Test
@@ -63,8 +62,17 @@ class Level1Test {
     }
 
     private SchemaVersion registerAtLevel1(SchemaContent content) {
-        return model.apply(new Registration(model.reader, 1 << 20, () -> false)
-                .register(model.image, Model.request("s", content)));
+        SchemaVersion now =
+                model.decide(model.image, Model.request("s", content)).answer();
+        SchemaVersion then = new SchemaVersion(
+                now.subject(),
+                now.version(),
+                now.id(),
+                now.content(),
+                false,
+                0,
+                now.content().fingerprint());
+        return model.apply(new Decision<>(List.of(new LogEntry.SchemaPut(then)), then));
     }
 
     private static SchemaContent proto(String text, Reference... references) {

@@ -28,7 +28,15 @@ final class Model {
     }
 
     SchemaVersion register(String subject, SchemaContent content) {
-        return apply(registration.register(image, request(subject, content)));
+        return apply(decide(image, request(subject, content)));
+    }
+
+    /** Checks and places a schema in one state. */
+    Decision<SchemaVersion> decide(RegistryImage state, Registration.Request request) {
+        return switch (registration.check(state, request)) {
+            case Checked.Existing existing -> new Decision<>(List.of(), existing.version());
+            case Checked.New added -> added.place(state).orElseThrow();
+        };
     }
 
     SchemaVersion register(String subject, String avro) {
@@ -36,7 +44,7 @@ final class Model {
     }
 
     SchemaVersion importSchema(String subject, String avro, int id, int version) {
-        return apply(registration.register(
+        return apply(decide(
                 image,
                 new Registration.Request(
                         SubjectName.of(subject),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class RegistryProperties {
                 assertThat(refused.refusal().code()).as("seed %d", seed).isBetween(40400, 42299);
             }
             checkIds(seed, kinds > 6);
+            checkLookup(seed, random);
         }
         RegistryImage replayed = RegistryImage.EMPTY;
         for (LogEntry entry : model.log) {
@@ -57,6 +59,20 @@ class RegistryProperties {
             case 4, 5 -> model.delete(subject, version, permanent);
             case 6 -> model.mode(subject, random.nextBoolean() ? "IMPORT" : "READWRITE", true);
             default -> model.importSchema(subject, schema, 1 + random.nextInt(200), 1 + random.nextInt(20));
+        }
+    }
+
+    /** The index of a subject follows every change of its versions. */
+    private void checkLookup(long seed, RandomGenerator random) {
+        SubjectName subject = SubjectName.of("s" + random.nextInt(4));
+        SchemaContent wanted = Model.referring(Model.record("f" + random.nextInt(8)));
+        Optional<SchemaVersion> newest = model.image.liveVersions(subject).stream()
+                .filter(schema -> schema.content().equals(wanted))
+                .reduce((older, newer) -> newer);
+        try {
+            assertThat(newest).as("seed %d", seed).contains(model.find(subject.name(), wanted));
+        } catch (Refused missing) {
+            assertThat(newest).as("seed %d", seed).isEmpty();
         }
     }
 

@@ -47,7 +47,10 @@ class SchemaMemoryTest {
                 new LogEntry.ConfigPut(SubjectName.of("t"), alias),
                 new LogEntry.ModePut(subject, Mode.READONLY))) {
             Decision<String> decision = new Decision<>(List.of(growing), "done");
-            assertThat(room.require("alice", RegistryImage.EMPTY, decision)).isSameAs(decision);
+            try (RegistryRoom empty = new RegistryRoom(new HeapAccount(heap.heapBytes()), () -> RegistryImage.EMPTY)) {
+                assertThat(empty.require("alice", RegistryImage.EMPTY, decision))
+                        .isSameAs(decision);
+            }
             assertThatThrownBy(() -> room.require("alice", full, decision)).hasMessageContaining("is full");
         }
         Decision<String> shrinking = new Decision<>(

@@ -19,7 +19,7 @@ class SettingsTest {
         assertThat(level(subject)).isEqualTo(CompatibilityLevel.NONE);
         put(subject, "{\"compatibility\":\"FORWARD\"}");
         assertThat(level(subject)).isEqualTo(CompatibilityLevel.FORWARD);
-        assertThat(model.image.config(subject).flag("normalize")).isFalse();
+        assertThat(model.image.config(subject).flag("normalize")).isTrue();
     }
 
     @Test

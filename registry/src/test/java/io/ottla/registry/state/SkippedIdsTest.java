@@ -59,8 +59,7 @@ class SkippedIdsTest {
 
     private int register(String subject, String field, SchemaIdGaps skipped) {
         Registration.Request request = Model.request(subject, SchemaContent.of(SchemaType.AVRO, Model.record(field)));
-        return model.apply(
-                        SkippedIds.decide(model.image, skipped, image -> model.registration.register(image, request)))
+        return model.apply(SkippedIds.decide(model.image, skipped, image -> model.decide(image, request)))
                 .id();
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.registry.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.registry.state.Checked;
 import io.ottla.registry.state.Guids;
 import io.ottla.registry.state.LogEntry;
 import io.ottla.registry.state.Lookups;
@@ -19,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class GuidsTest {
     private static final SchemaContent STRING = SchemaContent.of(SchemaType.AVRO, "\"string\"");
@@ -64,16 +63,17 @@ class GuidsTest {
                 });
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void newSchemaGetsAGuidThatEveryNodeResolves(boolean upgraded) {
-        Registration registration = new Registration(new SchemaReader(), 100, () -> upgraded);
+    @Test
+    void newSchemaGetsTheStandardGuid() {
+        Checked checked = new Registration(new SchemaReader(), 100)
+                .check(RegistryImage.EMPTY, Registration.Request.of(SubjectName.of("s"), STRING));
 
-        assertThat(registration
-                        .register(RegistryImage.EMPTY, Registration.Request.of(SubjectName.of("s"), STRING))
+        assertThat(((Checked.New) checked)
+                        .place(RegistryImage.EMPTY)
+                        .orElseThrow()
                         .answer()
                         .guid())
-                .isEqualTo(upgraded ? STANDARD : FINGERPRINT);
+                .isEqualTo(STANDARD);
     }
 
     private static String json(String singleQuoted) {

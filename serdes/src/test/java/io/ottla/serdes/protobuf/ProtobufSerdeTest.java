@@ -14,14 +14,8 @@ import com.google.protobuf.TypeProto;
 import com.google.protobuf.WrappersProto;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.protobuf.ProtobufLanguage;
-import io.ottla.serdes.SerdeSettings;
-import io.ottla.serdes.WriterSchemas;
 import io.ottla.serdes.registry.InMemoryRegistry;
-import io.ottla.serdes.registry.RegistryClient;
-import io.ottla.serdes.registry.RegistryException;
 import io.ottla.serdes.registry.SchemaReference;
-import io.ottla.serdes.registry.SchemaText;
-import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -137,22 +131,6 @@ class ProtobufSerdeTest {
         String text = ProtobufLanguage.print(DescriptorProtos.getDescriptor());
 
         assertThat(text).contains("syntax = \"proto2\";", "required string name_part = 1;", "extensions 1000 to max;");
-    }
-
-    @Test
-    void retriesWithReferencesIfTheRegistryLacksABuiltInFile() {
-        RegistryClient level1 = (RegistryClient) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {RegistryClient.class}, (proxy, method, arguments) -> {
-                    if (arguments[0].equals("s")
-                            && ((SchemaText) arguments[1]).references().isEmpty()) {
-                        throw new RegistryException(42201, "unknown import");
-                    }
-                    return method.invoke(registry, arguments);
-                });
-        SerdeSettings settings = new SerdeSettings(Map.of("schema.registry.url", "mock://" + scope), false);
-        new ProtoFileSchemas(new WriterSchemas(level1, settings))
-                .choose("s", compile("import 'google/type/money.proto';", Map.of()));
-        assertThat(registry.latest("s").schema().references()).hasSize(1);
     }
 
     @Test

@@ -61,7 +61,7 @@ final class KnownSchemas implements SchemaCatalog {
         return entries.get(
                 List.of(subject, id),
                 key -> entry(ContextSearch.findById(image, SubjectName.of(subject), id)
-                        .map(found -> image.uses(found.subject().context(), id))
+                        .map(found -> image.uses(found.subject().context(), id).toList())
                         .orElse(List.of())));
     }
 
@@ -70,7 +70,7 @@ final class KnownSchemas implements SchemaCatalog {
         return entries.get(
                 List.of(guid),
                 key -> entry(image.idsOf(guid).entrySet().stream()
-                        .flatMap(id -> image.uses(id.getKey(), id.getValue()).stream())
+                        .flatMap(id -> image.uses(id.getKey(), id.getValue()))
                         .toList()));
     }
 

@@ -88,7 +88,7 @@ public record RegistryCatalog(SchemaRegistry registry, Rights rights) implements
 
     private SortedMap<String, Integer> versions(RegistryImage image, SchemaVersion schema) {
         SortedMap<String, Integer> versions = new TreeMap<>();
-        image.uses(schema.subject().context(), schema.id()).stream()
+        image.uses(schema.subject().context(), schema.id())
                 .filter(use -> rights.may(AclOperation.DESCRIBE, SubjectRights.resource(use.subject())))
                 .forEach(use -> versions.merge(use.subject().qualified(), use.version(), Math::max));
         return versions;

@@ -43,7 +43,7 @@ final class SchemaChoice {
 
     private final SchemaRegistry registry;
     private final Lookups lookups;
-    private final Registration registration;
+
     private final LruCache<Object, Chosen> chosen = SchemaMemory.cache(
             CACHED_CHOICES,
             0.5,
@@ -55,7 +55,6 @@ final class SchemaChoice {
     SchemaChoice(SchemaRegistry registry) {
         this.registry = registry;
         this.lookups = new Lookups(registry.schemas());
-        this.registration = registry.registration();
     }
 
     /** A schema, and the state in which it was chosen. */
@@ -166,15 +165,15 @@ final class SchemaChoice {
                 field.subjectNameStrategy().isEmpty() || field.subject().isPresent()
                         ? SchemaNames.subject(field, Optional.empty())
                         : RegistryFormats.ask(registry, image -> subjectByName(image, field, content));
-        Optional<SchemaVersion> there = RegistryFormats.ask(registry, image -> find(image, subject, content));
+        Optional<SchemaVersion> there =
+                RegistryFormats.await(registry.examine(subject, image -> find(image, subject, content)));
         if (there.isEmpty()) {
             rights.require(AclOperation.WRITE, SubjectRights.resource(subject));
             rights.require(
                     AclOperation.WRITE, SubjectRights.resource(registry.seen().aliased(subject)));
         }
-        return there.orElseGet(() -> RegistryFormats.await(registry.write(
-                Caller.principal(rights.principal()),
-                image -> registration.register(image, Registration.Request.of(subject, content)))));
+        return there.orElseGet(() -> RegistryFormats.await(registry.register(
+                Caller.principal(rights.principal()), subject, _ -> Registration.Request.of(subject, content))));
     }
 
     private SubjectName subjectByName(RegistryImage image, Field field, SchemaContent content) {

@@ -71,11 +71,6 @@ public final class KnownFiles {
         return Optional.ofNullable((path.startsWith("google/type/") ? GoogleTypes.BY_PATH : BY_PATH).get(path));
     }
 
-    /** Whether nodes of {@code ottla.version} 1 need a reference for this known file. */
-    public static boolean isUnknownAtLevel1(String path) {
-        return path.startsWith("google/type/") || path.equals("confluent/type/variant.proto");
-    }
-
     private static Map<String, FileDescriptor> load() {
         Map<String, FileDescriptor> files = new HashMap<>();
         for (FileDescriptor file : List.of(
