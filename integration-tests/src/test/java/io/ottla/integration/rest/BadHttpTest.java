@@ -64,6 +64,21 @@ class BadHttpTest {
         assertThat(answer.errorCode()).isEqualTo(400);
     }
 
+    @Test
+    void aValidRecordBeyondALimitIsToldTheLimit() {
+        String records = cluster + "/topics/nobody-made-it/records";
+        String deep = "[".repeat(600) + "]".repeat(600);
+
+        assertThat(rest.post(records, "{\"value\":{\"type\":\"JSON\",\"data\":" + deep + "}}")
+                        .lines()
+                        .toString())
+                .contains("nesting depth", "(500)");
+        assertThat(rest.post(records, "{\"value\":{\"data\":\"" + "A".repeat(17 << 20) + "\"}}")
+                        .lines()
+                        .toString())
+                .contains("limit of 16 MiB");
+    }
+
     /** A megabyte of it would be a gigabyte of text. */
     @Test
     void doesNotInflateWhatIsCompressed() throws Exception {

@@ -6,9 +6,11 @@ import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.util.ByteString;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -91,6 +93,19 @@ public final class Json {
         try {
             return parse(TextFiles.decode(bytes, "the body").getBytes(StandardCharsets.UTF_8));
         } catch (IOException binary) {
+            return Optional.empty();
+        }
+    }
+
+    /** The limit on nesting or on a length that a body exceeds, if that is why it was not parsed. */
+    public static Optional<String> exceededLimit(ByteString body) {
+        try (JsonParser in = MAPPER.createParser(body.toArrayUnsafe())) {
+            in.nextToken();
+            in.skipChildren();
+            return Optional.empty();
+        } catch (StreamConstraintsException limit) {
+            return Optional.of(limit.getOriginalMessage().replaceFirst(", from `.*`", ""));
+        } catch (IOException malformed) {
             return Optional.empty();
         }
     }

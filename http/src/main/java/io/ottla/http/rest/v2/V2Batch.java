@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.http.rest.format.DataFormat;
 import io.ottla.http.rest.format.ProducedJson;
 import io.ottla.http.rest.format.SchemaFormats;
+import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,13 @@ record V2Batch(
             String format,
             ByteString bytes,
             SchemaFormats schemas) {
-        JsonNode body = V2Body.object(ProducedJson.batch(bytes, format), FIELDS);
+        Optional<JsonNode> parsed = ProducedJson.batch(bytes, format);
+        if (parsed.isEmpty()) {
+            Json.exceededLimit(bytes).ifPresent(limit -> {
+                throw HttpError.of(400, "The request exceeds a limit: " + limit);
+            });
+        }
+        JsonNode body = V2Body.object(parsed, FIELDS);
         partition.ifPresent(id -> requirePartition(id, partitions));
         Set<String> fields = partition.isPresent() ? Set.of("key", "value") : Set.of("key", "value", "partition");
         Side keys = new Side(topic, true, format, body, schemas);

@@ -26,6 +26,15 @@ final class JsonSplitter {
     /** What earlier chunks held of the current object. */
     private ByteArrayOutputStream earlier = new ByteArrayOutputStream(0);
 
+    /** An object exceeds the limit, and may well be valid. */
+    static final class TooLarge extends FramingException {
+        private static final long serialVersionUID = 1L;
+
+        TooLarge(int maxBytes) {
+            super("a JSON object is larger than " + maxBytes + " bytes");
+        }
+    }
+
     JsonSplitter(int maxObjectBytes) {
         this.maxObjectBytes = maxObjectBytes;
     }
@@ -63,7 +72,7 @@ final class JsonSplitter {
         int start = position;
         boolean complete = scanObject();
         if (position - start > maxObjectBytes - earlier.size()) {
-            throw new FramingException("a JSON object is larger than " + maxObjectBytes + " bytes");
+            throw new TooLarge(maxObjectBytes);
         }
         if (complete && earlier.size() == 0) {
             return Arrays.copyOfRange(chunk, start, position);

@@ -59,6 +59,7 @@ final class ProduceFlow {
                         .completionTimeout(longest)
                         .<Incoming>map(Incoming.Bytes::new)
                         // Here and not behind the records: those that were read before are still answered.
+                        .recover(JsonSplitter.TooLarge.class, () -> new Incoming.End(tooLarge()))
                         .recover(FramingException.class, () -> new Incoming.End(notJson()))
                         .recover(NoRoomForBody.class, () -> new Incoming.End(noRoom()))
                         .recover(TimeoutException.class, () -> new Incoming.End(tooLong()))
@@ -89,7 +90,9 @@ final class ProduceFlow {
     private CompletionStage<ByteString> produce(String clusterId, String topic, int partitions, ByteString json) {
         Optional<JsonNode> request = ProducedJson.record(json);
         if (request.isEmpty()) {
-            return CompletableFuture.completedFuture(line(notJson()));
+            return CompletableFuture.completedFuture(line(Json.exceededLimit(json)
+                    .map(limit -> HttpError.of(400, "The record exceeds a limit: " + limit))
+                    .orElseGet(ProduceFlow::notJson)));
         }
         return producer.produce(
                         clusterId,
@@ -102,6 +105,10 @@ final class ProduceFlow {
 
     private static HttpError notJson() {
         return HttpError.of(400, "The record is not valid JSON");
+    }
+
+    private static HttpError tooLarge() {
+        return HttpError.of(400, "The record has more than the limit of " + (MAX_RECORD_BYTES >> 20) + " MiB of JSON");
     }
 
     private static HttpError noRoom() {
