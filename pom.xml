@@ -104,7 +104,8 @@
     <prometheus.version>1.10.0</prometheus.version>
     <avro.version>1.12.2</avro.version>
     <protobuf.version>4.37.1</protobuf.version>
-    <json-schema.version>3.0.9</json-schema.version>
+    <!-- The next major version needs Jackson 3. Everything else here, and Kafka Connect, uses Jackson 2. -->
+    <json-schema.version>2.0.8</json-schema.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <aws.version>2.61.10</aws.version>
     <asm.version>9.11.1</asm.version>

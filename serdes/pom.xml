@@ -11,8 +11,7 @@
   <name>Ottla :: serdes</name>
   <description>Serializers for kafka-clients whose schemas live in a registry.</description>
   <properties>
-    <!-- The next major versions of both need Jackson 3. Everything else here, and Kafka Connect, uses Jackson 2. -->
-    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <!-- Its next major version needs Jackson 3. Everything else here, and Kafka Connect, uses Jackson 2. -->
     <jsonschema-generator.version>4.38.0</jsonschema-generator.version>
   </properties>
   <dependencies>
@@ -40,11 +39,6 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <version>${json-schema-validator.version}</version>
     </dependency>
     <dependency>
       <groupId>com.github.victools</groupId>

@@ -44,12 +44,21 @@
       <artifactId>re2j</artifactId>
     </dependency>
     <dependency>
-      <!-- Judges our rules for JSON Schema: what they call compatible, this validator must accept. -->
       <groupId>com.networknt</groupId>
-      <!-- Not managed by the parent: that would replace the older one that http stands on, also in a node. -->
       <artifactId>json-schema-validator</artifactId>
       <version>${json-schema.version}</version>
-      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <artifactId>jackson-dataformat-yaml</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Only its engine for the regular expressions of ECMA-262 runs. -->
+      <groupId>org.mozilla</groupId>
+      <artifactId>rhino</artifactId>
+      <version>1.9.3</version>
     </dependency>
     <dependency>
       <groupId>com.google.api.grpc</groupId>

@@ -18,7 +18,7 @@ import io.ottla.coordinators.transaction.state.TransactionRecord;
 import io.ottla.records.TopicFormat;
 import io.ottla.records.codec.Bytes;
 import io.ottla.records.codec.JsonData;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.util.Collection;

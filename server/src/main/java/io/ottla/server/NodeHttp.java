@@ -12,7 +12,6 @@ import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
 import io.ottla.parts.Trouble;
 import io.ottla.protocol.Broker;
-import io.ottla.protocol.api.records.Contracts;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.connection.ClusterTls;
@@ -98,7 +97,7 @@ final class NodeHttp {
             CompletionStage<HostAndPort> front,
             SecurityWarnings warnings,
             List<HealthCheck> logins,
-            Contracts contracts) {}
+            NodeContracts contracts) {}
 
     /**
      * Starts it on every address it has.
@@ -145,7 +144,7 @@ final class NodeHttp {
         }
         NodeContracts contracts = parts.shared(
                 NodeContracts.class,
-                () -> new NodeContracts(parts.context("contracts", clients, advertised), Broker.of(broker)));
+                () -> new NodeContracts(parts.ownContext("contracts", clients, advertised), Broker.of(broker)));
         SecretSteps secret = new SecretSteps(Broker.of(broker));
         secret.start(system, peers::signAgain);
         LinkCertificates links = LinkCertificates.start(system, Broker.of(broker));
@@ -192,7 +191,7 @@ final class NodeHttp {
                 front.thenCombine(CompletableFuture.allOf(others), (bound, ignored) -> bound),
                 warnings,
                 loginChecks,
-                contracts.checks());
+                contracts);
     }
 
     /**

@@ -117,6 +117,7 @@ class LevelsTest {
         return switch (capability) {
             case WHOLE_BACKUP ->
                 "[one key for all records](backup.md#the-key) in the store, and cheaper rounds of the backup";
+            case STRICTER_CONTRACTS -> "[contracts](data-contracts.md) that demand formats or the newest versions";
             case SAFE_STARTS -> "[safe starts](runbooks/recovery.md#restore-a-backup) from older folders";
             case SECURITY -> "SCRAM users, delegation tokens, ACLs and quotas";
             case LINKS -> "links";

@@ -9,7 +9,7 @@ import io.ottla.records.DeadLetters;
 import io.ottla.records.KnownSchema;
 import io.ottla.records.Payload;
 import io.ottla.records.SchemaCatalog;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;

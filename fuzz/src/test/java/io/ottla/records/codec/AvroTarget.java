@@ -1,6 +1,7 @@
 package io.ottla.records.codec;
 
 import io.ottla.fuzz.FuzzTarget;
+import io.ottla.schemas.UnfitData;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.avro.Schema;

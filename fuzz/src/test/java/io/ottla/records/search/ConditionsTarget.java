@@ -6,7 +6,7 @@ import io.ottla.fuzz.GrowthTarget;
 import io.ottla.records.Format;
 import io.ottla.records.RecordDecoder;
 import io.ottla.records.SchemaCatalog;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -187,6 +187,12 @@ class TopicContractsTest {
                                 .path("violations")
                                 .toString())
                         .contains("\"cause\":\"content\"", "\"records\":2", "\"clients\":[\"raw\"]"));
+        assertThat(Ran.command(
+                                "topic describe plain -b " + cluster.bootstrapServers() + " --url "
+                                        + cluster.httpUrl(2),
+                                "")
+                        .output())
+                .containsPattern("content +refused +2 .* raw +The value does not fit .* subject people");
         assertThat(proxy("plain", "{'value':5}").toString()).contains("subject people");
     }
 
@@ -472,6 +478,73 @@ class TopicContractsTest {
         } finally {
             cluster.startAll();
         }
+    }
+
+    @Test
+    void theCheckOfContentAloneChecksTheValues() throws Exception {
+        try (RawProducer alone = topic("alone", CONTENT);
+                RawProducer off = topic("off", CONTENT, "confluent.value.schema.validation=false")) {
+            assertThat(RawProducer.error(alone.produce(RawProducer.values(TEXT))))
+                    .isEqualTo(Errors.INVALID_RECORD);
+            assertAccepted(alone.produce(RawProducer.values(avro("alone", order("Alone", 0)))));
+            assertAccepted(off.produce(RawProducer.values(TEXT)));
+        }
+    }
+
+    @Test
+    void aContractCanTakeOnlyTheNewestVersions() throws Exception {
+        byte[][] versions = Stream.of(1, 2, 3)
+                .map(version -> avro("tight", order("Tight", version)))
+                .toArray(byte[][]::new);
+        try (RawProducer raw = topic("tight", VALUES, "ottla.schema.validation.versions=2")) {
+            assertAccepted(raw.produce(RawProducer.values(versions[1], versions[2])));
+            assertThat(raw.produce(RawProducer.values(versions[0])).errorMessage())
+                    .contains("version 1 of subject tight-value", "only its newest 2 versions");
+
+            registry.delete("/subjects/tight-value/versions/3").expect(200);
+
+            assertAccepted(raw.produce(RawProducer.values(versions[0], versions[1])));
+            assertThat(RawProducer.error(raw.produce(RawProducer.values(versions[2]))))
+                    .isEqualTo(Errors.INVALID_RECORD);
+        }
+    }
+
+    @Test
+    void plainJsonGetsTheVersionsAndFormatsThatItsTopicAsksFor() throws Exception {
+        String subject = "ottla.schema.validation.json.subject=days";
+        registry.put("/config/days", "{\"compatibility\":\"NONE\"}").expect(200);
+        json("days", "{'type':'integer'}");
+        json("days", "{'type':'string','format':'date','pattern':'^[^[]+$'}");
+        try (RawProducer wide = topic("wide", subject);
+                RawProducer narrow = topic(
+                        "narrow",
+                        subject,
+                        "ottla.schema.validation.versions=1",
+                        "ottla.schema.validation.formats=true")) {
+            assertAccepted(wide.produce(RawProducer.values(bytes("5"), bytes("'monday'"))));
+            assertAccepted(narrow.produce(RawProducer.values(bytes("'2026-12-01'"))));
+            assertThat(narrow.produce(RawProducer.values(bytes("5"))).errorMessage())
+                    .contains("'type'");
+            assertThat(narrow.produce(RawProducer.values(bytes("'monday'"))).errorMessage())
+                    .contains("'format'");
+        }
+    }
+
+    @Test
+    void aSchemaThatCannotCheckRecordsIsRefusedWithItsContract() throws Exception {
+        registry.put("/config/broken-value", "{\"validateNewSchemas\":false,\"compatibility\":\"NONE\"}")
+                .expect(200);
+        json("broken-value", "{'properties':{'a':{'pattern':'[z-a]'}}}");
+        String why = "Version 1 of subject broken-value cannot check records: the pattern \"[z-a]\"";
+
+        assertThatThrownBy(() -> create("broken", List.of(1), VALUES, CONTENT)).hasMessageContaining(why);
+        topic("broken", VALUES).close();
+        assertThatThrownBy(() -> set(ConfigResource.Type.TOPIC, "broken", CONTENT))
+                .hasMessageContaining(why);
+
+        json("broken-value", "{'properties':{'a':{'pattern':'[a-z]'}}}");
+        registry.delete("/subjects/broken-value/versions/1").expect(200);
+        set(ConfigResource.Type.TOPIC, "broken", CONTENT);
     }
 
     private static void assertAccepted(PartitionProduceResponse response) {

@@ -79,6 +79,8 @@ public enum Capability {
     STREAM_POSITIONS(6),
     /** A key encrypts all records in the store, manifests hold small uploads, and copies fill logs. Older versions read none of that. */
     WHOLE_BACKUP(6),
+    /** A contract can admit only the newest versions, and demand formats. Older versions would store the records that break that. */
+    STRICTER_CONTRACTS(6),
     /** Controllers note that the cluster runs, and a start skips ids by the time since. Older versions note nothing. */
     SAFE_STARTS(6);
 

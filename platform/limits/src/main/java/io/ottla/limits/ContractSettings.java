@@ -26,18 +26,39 @@ public final class ContractSettings {
     /** Whether wrong records are refused or only counted. */
     public static final String MODE = "ottla.schema.validation.mode";
 
+    /** How many of a subject's newest versions pass. */
+    public static final String VERSIONS = "ottla.schema.validation.versions";
+
+    /** Whether a JSON Schema's {@code format} is a demand. */
+    public static final String FORMATS = "ottla.schema.validation.formats";
+
     /** All of them. */
     public static final Set<String> NAMES =
-            Set.of(KEYS, VALUES, KEY_STRATEGY, VALUE_STRATEGY, CONTENT, JSON_SUBJECT, MODE);
+            Set.of(KEYS, VALUES, KEY_STRATEGY, VALUE_STRATEGY, CONTENT, JSON_SUBJECT, MODE, VERSIONS, FORMATS);
 
     private ContractSettings() {}
 
     /** Whether a topic with these overrides has a contract. */
     public static boolean isOn(Map<String, String> overrides) {
         return !overrides.isEmpty()
-                && (isTrue(overrides, VALUES)
+                && (checksValues(overrides)
                         || isTrue(overrides, KEYS)
                         || !text(overrides, JSON_SUBJECT).isEmpty());
+    }
+
+    /** Whether values must name a schema. A check of content that names nothing else to check means the values. */
+    public static boolean checksValues(Map<String, String> overrides) {
+        return overrides.containsKey(VALUES)
+                ? isTrue(overrides, VALUES)
+                : isTrue(overrides, CONTENT)
+                        && !isTrue(overrides, KEYS)
+                        && text(overrides, JSON_SUBJECT).isEmpty();
+    }
+
+    /** How many of a subject's newest versions pass; 0 for all. */
+    public static int versions(Map<String, String> overrides) {
+        String versions = text(overrides, VERSIONS);
+        return versions.isEmpty() ? 0 : Integer.parseInt(versions);
     }
 
     /** Whether a switch is on. */

@@ -4,19 +4,27 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What this node has found wrong with the records of topics that have a data contract, since it started. Thread-safe. */
 public final class ContractCounts implements AutoCloseable {
     /** The cause of batches about which the node could not tell. These are counted as batches. */
     public static final String UNDECIDED = "undecided";
 
+    private static final Logger log = LoggerFactory.getLogger(ContractCounts.class);
+    private static final long LOG_EVERY_MS = 60_000;
     private static final int MAX_COUNTS = 2_000;
     private static final int MAX_CLIENTS = 5;
     private static final int MAX_CLIENT_CHARS = 100;
 
     private final Map<Key, Count> counts = new HashMap<>();
+
+    /** When each topic of the counts was last in the log. */
+    private final Map<String, Long> loggedAtMs = new HashMap<>();
 
     private record Key(String topic, String cause, boolean refused) {}
 
@@ -55,7 +63,7 @@ public final class ContractCounts implements AutoCloseable {
         return node.shared(ContractCounts.class, ContractCounts::new);
     }
 
-    /** Counts records that a client has sent just now. */
+    /** Counts records that a client has sent just now. Most clients show no reason, so a topic's first one in each minute is logged. */
     public synchronized void add(
             String topic, String cause, boolean refused, long records, String client, String reason) {
         boolean fits = counts.size() < MAX_COUNTS || counts.containsKey(new Key(topic, cause, refused));
@@ -65,11 +73,27 @@ public final class ContractCounts implements AutoCloseable {
                 key,
                 new Count(key.topic(), cause, refused, records, System.currentTimeMillis(), clients, reason),
                 Count::plus);
+        long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        if (nowMs - loggedAtMs.getOrDefault(key.topic(), nowMs - LOG_EVERY_MS) >= LOG_EVERY_MS) {
+            loggedAtMs.put(key.topic(), nowMs);
+            log.warn(
+                    "the contract of topic {} has {} records of client '{}' ({}): {}",
+                    topic,
+                    refused ? "refused" : "counted",
+                    oneLine(clients.get(0)),
+                    cause,
+                    oneLine(reason));
+        }
+    }
+
+    private static String oneLine(String text) {
+        return text.replaceAll("\\p{Cc}", " ");
     }
 
     /** Forgets the topics that are gone. */
     public synchronized void retainTopics(Predicate<String> exists) {
         counts.keySet().removeIf(key -> !key.topic().isEmpty() && !exists.test(key.topic()));
+        loggedAtMs.keySet().removeIf(topic -> !topic.isEmpty() && !exists.test(topic));
     }
 
     /** All counts, in no order. */

@@ -1,7 +1,7 @@
 package io.ottla.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import java.util.Arrays;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;

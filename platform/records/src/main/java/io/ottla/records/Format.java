@@ -3,7 +3,7 @@ package io.ottla.records;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.records.codec.Bytes;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Locale;

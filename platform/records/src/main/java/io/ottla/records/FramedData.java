@@ -1,10 +1,10 @@
 package io.ottla.records;
 
 import io.ottla.records.codec.DecodeLimit;
-import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
 import io.ottla.schemas.LruCache;
 import io.ottla.schemas.MalformedRecord;
+import io.ottla.schemas.UnfitData;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -5,12 +5,14 @@ import io.ottla.records.codec.CodecCache;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.PlainCodec;
-import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.DataRules;
 import io.ottla.schemas.Framing;
 import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.SchemaType;
+import io.ottla.schemas.UnfitData;
+import io.ottla.schemas.avro.AvroMeaningRules;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +65,11 @@ public final class KnownSchema {
     /** Data that shows the fields of a Protobuf message, or with null those of the usual record. */
     public String sample(@Nullable String message) {
         return JsonData.text(message == null ? codec.sample() : codec.sample(message));
+    }
+
+    /** A sentence for each part of the schema that has no effect, although it seems to have one. */
+    public List<String> warnings() {
+        return entry.type() == SchemaType.AVRO ? AvroMeaningRules.ignored(entry.text()) : List.of();
     }
 
     /** Reads and writes the bytes behind the schema's id. Its caller checks {@link #ruleInTheWay}. */
@@ -125,9 +132,10 @@ public final class KnownSchema {
                         .anyMatch(one -> word.matcher(one.text()).find());
     }
 
-    /** With {@code checks}, JSON that breaks its schema has a problem. */
+    /** With {@code checks}, data that breaks its schema has a problem. */
     Payload read(String subject, ByteBuffer data, int size, DecodeLimit limit, boolean checks) {
         requireNoRule(DataRules.READ);
+        ByteBuffer whole = data.duplicate();
         PlainCodec.Data read = codec.read(data, limit);
         String format = entry.type() == SchemaType.JSON
                 ? "jsonschema"
@@ -136,6 +144,9 @@ public final class KnownSchema {
         try {
             if (checks && entry.type() == SchemaType.JSON) {
                 codec.write(read);
+            }
+            if (checks && entry.type() == SchemaType.AVRO) {
+                return codec.misfit(whole, limit, false).map(shown::withProblem).orElse(shown);
             }
             return shown;
         } catch (UnfitData | InvalidSchema refusal) {

@@ -42,9 +42,10 @@ public interface SchemaCatalog {
         throw new Missing("there is no version " + version + " of " + subject);
     }
 
-    /** The ids of a subject's versions, soft-deleted ones too, the newest first. */
-    default List<Integer> ids(String subject) {
-        return List.of(latest(subject).id());
+    /** At most so many versions of a subject, the newest first. */
+    default List<Version> newest(String subject, boolean deletedToo, int most) {
+        Entry latest = latest(subject);
+        return List.of(new Version(latest.versions().getOrDefault(subject, 1), latest.id()));
     }
 
     /** The subject that a name stands for: another one if its configuration names an alias. */
@@ -71,6 +72,9 @@ public interface SchemaCatalog {
             @Nullable JsonNode ruleSet,
             boolean fromLevel1,
             SortedMap<String, Integer> versions) {}
+
+    /** A version of a subject, and the id of its schema. */
+    record Version(int number, int id) {}
 
     /** The registry has no such schema for this user. */
     final class Missing extends RuntimeException {

@@ -21,7 +21,10 @@ class DependencyTest {
                     "java..",
                     "com.fasterxml.jackson..",
                     "com.google..",
-                    "org.apache.avro",
+                    "com.networknt..",
+                    "com.sun.management",
+                    "org.apache.avro..",
+                    "org.mozilla.javascript",
                     "org.jspecify..",
                     "org.slf4j",
                     "");

@@ -13,6 +13,12 @@ public final class ContractRules {
 
     /** Why a topic cannot get these settings; empty if it can. */
     public static Optional<String> findFault(MetadataImage image, String topic, Map<String, String> overrides) {
+        if ((ContractSettings.versions(overrides) > 0 || ContractSettings.isTrue(overrides, ContractSettings.FORMATS))
+                && !image.allows(Capability.STRICTER_CONTRACTS)) {
+            return Optional.of(ContractSettings.VERSIONS + " and " + ContractSettings.FORMATS + " need level "
+                    + Capability.STRICTER_CONTRACTS.level()
+                    + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.");
+        }
         if (!ContractSettings.isOn(overrides)) {
             return Optional.empty();
         }

@@ -16,9 +16,10 @@ final class AdminHandlers {
 
     static List<ApiHandler<?, ?>> create(Broker broker) {
         return Stream.of(
-                        TopicHandlers.create(broker),
+                        TopicHandlers.create(broker, ContractSchemas.NONE),
                         ClusterHandlers.create(broker),
-                        ConfigHandlers.create(broker, LogLevels.NONE, listener -> Optional.empty()),
+                        ConfigHandlers.create(
+                                broker, LogLevels.NONE, listener -> Optional.empty(), ContractSchemas.NONE),
                         SecurityHandlers.create(broker))
                 .flatMap(List::stream)
                 .toList();

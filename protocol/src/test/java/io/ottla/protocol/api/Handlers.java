@@ -47,7 +47,7 @@ public final class Handlers {
     }
 
     public static ApiHandler<DeleteTopicsRequestData, DeleteTopicsResponseData> deleteTopics(Broker broker) {
-        return find(TopicHandlers.create(broker), ApiKeys.DELETE_TOPICS);
+        return find(TopicHandlers.create(broker, ContractSchemas.NONE), ApiKeys.DELETE_TOPICS);
     }
 
     @SuppressWarnings("unchecked") // The API determines both types.

@@ -1,6 +1,7 @@
 package io.ottla.serdes.avro;
 
 import io.ottla.schemas.LruCache;
+import io.ottla.schemas.avro.AvroCheck;
 import io.ottla.schemas.avro.AvroLanguage;
 import io.ottla.schemas.avro.AvroSchema;
 import io.ottla.serdes.RegistrySerializer;
@@ -31,6 +32,8 @@ public final class AvroSerializer<T> extends RegistrySerializer<T> {
 
     private final LruCache<List<Schema>, SchemaDifferences> differences = new LruCache<>(CACHED_PAIRS);
 
+    private final LruCache<Schema, AvroCheck> checks = new LruCache<>(CACHED_PAIRS);
+
     /** Printing a schema for each record would cost more than writing the record. */
     private final Map<Schema, SchemaText> texts = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -58,16 +61,23 @@ public final class AvroSerializer<T> extends RegistrySerializer<T> {
     private byte[] encode(Object value, Schema own, RegisteredSchema chosen) throws IOException {
         SerdeContext context = context();
         if (context.writerSchemas().writesWithOwn()) {
-            return AvroWriters.encode(value, own, context.settings());
+            return checked(own, AvroWriters.encode(value, own, context.settings()));
         }
         Schema target = ((AvroSchema) context.parse(chosen.schema())).schema();
         boolean convertible = context.checkCompatible(chosen, own, () -> AvroSchema.of(own));
-        return convertible
-                        && own.getType() != Schema.Type.BYTES
-                        && target.getType() != Schema.Type.BYTES
-                        && !own.equals(target)
-                ? convert(value, own, target)
-                : AvroWriters.encode(value, target, context.settings());
+        return checked(
+                target,
+                convertible
+                                && own.getType() != Schema.Type.BYTES
+                                && target.getType() != Schema.Type.BYTES
+                                && !own.equals(target)
+                        ? convert(value, own, target)
+                        : AvroWriters.encode(value, target, context.settings()));
+    }
+
+    /** Without a conversion, Avro's writer takes any string for a UUID and any bytes for a decimal. */
+    private byte[] checked(Schema schema, byte[] data) {
+        return checks.get(schema, AvroCheck::new).requireMeanings(data);
     }
 
     private byte[] convert(Object value, Schema own, Schema target) throws IOException {

@@ -1,11 +1,13 @@
 package io.ottla.serdes.json;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.schemas.json.JsonSchemaLanguage;
 import io.ottla.serdes.RegistryDeserializer;
 import io.ottla.serdes.SerdeSettings;
 import io.ottla.serdes.WireFormat;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +46,9 @@ public final class JsonSchemaDeserializer<T> extends RegistryDeserializer<T> {
             validators.validate(
                     context().writerSchema(topic, framed.schema()),
                     context(),
-                    json.readTree(framed.bytes(), framed.begin(), framed.length()));
+                    json.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                            .readTree(new ByteArrayInputStream(framed.bytes(), framed.begin(), framed.length())),
+                    framed.length());
         }
         try {
             return json.readValue(framed.bytes(), framed.begin(), framed.length(), type);

@@ -76,8 +76,8 @@ public final class JsonSchemaSerializer<T> extends RegistrySerializer<T> {
                     .readTree(bytes);
             // In a tree or a map, a null is meant. A class has no other way to lack a value.
             if (value instanceof JsonRecord || value instanceof Map || value instanceof JsonNode) {
-                validators.validate(chosen.schema(), context, data);
-            } else if (validators.dropForbiddenNulls(chosen.schema(), context, data)) {
+                validators.validate(chosen.schema(), context, data, bytes.length);
+            } else if (validators.dropForbiddenNulls(chosen.schema(), context, data, bytes.length)) {
                 bytes = json.writeValueAsBytes(data);
             }
         }
@@ -129,8 +129,6 @@ public final class JsonSchemaSerializer<T> extends RegistrySerializer<T> {
         Supplier<ParsedSchema> parsed = () -> context()
                 .parse(new SchemaText(
                         SchemaKind.JSON, own.text(), chosen.schema().references()));
-        return value instanceof JsonRecord
-                ? context().checkCompatible(chosen, own, parsed)
-                : context().incompatibilities(chosen, own, parsed).isEmpty();
+        return context().incompatibilities(chosen, own, parsed).isEmpty();
     }
 }

@@ -4,11 +4,10 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Error;
-import com.networknt.schema.Schema;
-import com.networknt.schema.SchemaRegistry;
-import com.networknt.schema.SpecificationVersion;
 import io.ottla.schemas.LruCache;
+import io.ottla.schemas.Steps;
 import io.ottla.schemas.json.JsonSchema;
+import io.ottla.schemas.json.JsonValidator;
 import io.ottla.serdes.SerdeContext;
 import io.ottla.serdes.registry.SchemaText;
 import java.util.List;
@@ -18,19 +17,19 @@ import org.apache.kafka.common.errors.SerializationException;
 final class JsonValidators {
     private static final int CACHED = 1000;
 
-    private final LruCache<SchemaText, Schema> validators = new LruCache<>(CACHED);
+    private final LruCache<SchemaText, JsonValidator> validators = new LruCache<>(CACHED);
 
-    /** Throws a {@link SerializationException} that names the fields which do not fit. */
-    void validate(SchemaText schema, SerdeContext context, JsonNode data) {
-        List<Error> errors = errors(schema, context, data);
+    /** Throws a {@link SerializationException} that names the fields which do not fit. The data takes so many bytes as text. */
+    void validate(SchemaText schema, SerdeContext context, JsonNode data, int bytes) {
+        List<Error> errors = errors(schema, context, data, bytes);
         if (!errors.isEmpty()) {
             throw new SerializationException("the data does not fit its JSON schema: " + errors);
         }
     }
 
-    /** The same after it has removed the members whose null does not fit. Returns whether there were any. */
-    boolean dropForbiddenNulls(SchemaText schema, SerdeContext context, JsonNode data) {
-        List<Error> errors = errors(schema, context, data);
+    /** Validates the data after it has removed the members whose null does not fit. Returns whether there were any. */
+    boolean dropForbiddenNulls(SchemaText schema, SerdeContext context, JsonNode data, int bytes) {
+        List<Error> errors = errors(schema, context, data, bytes);
         if (errors.isEmpty()) {
             return false;
         }
@@ -40,19 +39,13 @@ final class JsonValidators {
                 holder.remove(place.last().getMatchingProperty());
             }
         }
-        validate(schema, context, data);
+        validate(schema, context, data, bytes);
         return true;
     }
 
-    private List<Error> errors(SchemaText schema, SerdeContext context, JsonNode data) {
+    private List<Error> errors(SchemaText schema, SerdeContext context, JsonNode data, int bytes) {
         return validators
-                .get(
-                        schema,
-                        _ -> SchemaRegistry.withDefaultDialect(
-                                        SpecificationVersion.DRAFT_7,
-                                        builder -> builder.schemaLoader(loader ->
-                                                loader.allow(address -> JsonSchema.requireBuiltIn(address.toString()))))
-                                .getSchema(((JsonSchema) context.parse(schema)).linked()))
-                .validate(data);
+                .get(schema, _ -> new JsonValidator(((JsonSchema) context.parse(schema)).linked()))
+                .allErrors(data, new Steps(bytes));
     }
 }

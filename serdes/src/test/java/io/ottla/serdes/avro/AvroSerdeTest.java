@@ -56,6 +56,25 @@ class AvroSerdeTest {
     }
 
     @Test
+    void refusesAValueThatNoReaderCanBuild() {
+        Schema schema = SchemaBuilder.record("Keyed")
+                .fields()
+                .name("id")
+                .type(org.apache.avro.LogicalTypes.uuid().addToSchema(Schema.create(Schema.Type.STRING)))
+                .noDefault()
+                .endRecord();
+        GenericData.Record record = new GenericData.Record(schema);
+        AvroSerde<Object> serde = serde(Map.of());
+
+        record.put("id", "123e4567-e89b-12d3-a456-426614174000");
+        assertThat(serde.serializer().serialize("t", record)).hasSize(5 + 37);
+        record.put("id", "n/a");
+        assertThatThrownBy(() -> serde.serializer().serialize("t", record))
+                .isInstanceOf(SerializationException.class)
+                .hasMessageContaining("a string is no UUID, at the field id");
+    }
+
+    @Test
     void bringsBackWhatItWrote() {
         AvroSerde<Object> serde = serde(Map.of());
 

@@ -3,6 +3,7 @@ package io.ottla.serdes.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.serdes.registry.InMemoryRegistry;
 import io.ottla.serdes.registry.SchemaKind;
@@ -60,6 +61,17 @@ class JsonSchemaSerdeTest {
         assertThat(new String(bytes, 5, bytes.length - 5, StandardCharsets.UTF_8))
                 .isEqualTo("{\"id\":\"a\"}");
         assertThat(registry.latest("shop.Order").schema().text()).isEqualTo(schema);
+    }
+
+    @Test
+    void judgesPatternsAndFormatsAsAContractDoes() throws Exception {
+        JsonNode schema = JSON.readTree("{\"pattern\":\"^[^[]+$\",\"format\":\"email\"}");
+        JsonSchemaSerde<Object> checking = serde(Map.of("json.fail.invalid.schema", "true"));
+
+        assertThat(checking.serializer().serialize("t", new JsonRecord(schema, JSON.readTree("\"no address\""))))
+                .isNotEmpty();
+        assertThatThrownBy(() -> checking.serializer().serialize("t", new JsonRecord(schema, JSON.readTree("\"a[b\""))))
+                .hasMessageContaining("does not fit");
     }
 
     @Test

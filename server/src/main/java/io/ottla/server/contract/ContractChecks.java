@@ -16,9 +16,11 @@ import io.ottla.storage.append.Rejection;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -48,6 +50,9 @@ final class ContractChecks implements Contracts, AutoCloseable {
     private static final int THREADS = TURNS + (TURNS + 1) / 2 + 2;
 
     private static final long OUTAGE_MS = 30_000;
+    /** Takes turns as a principal does. */
+    private static final String NEW_CONTRACTS = "new contracts";
+
     private static final String NO_REGISTRY = "the schema registry's topic cannot be read";
 
     private final RegistryView registry;
@@ -151,6 +156,25 @@ final class ContractChecks implements Contracts, AutoCloseable {
         return kind.hold(principal, threads, () -> CompletableFuture.supplyAsync(work, threads))
                 .toCompletableFuture()
                 .join();
+    }
+
+    /** Why contracts cannot check records, by topic. During an outage of the registry, the schemas that the node knows count. */
+    CompletionStage<Map<String, String>> findUncheckable(List<Contract> contracts) {
+        Supplier<Map<String, String>> search = () -> {
+            Map<String, String> faults = new HashMap<>();
+            contracts.forEach(contract -> new ContractCheck(contract, registry.known(), DecodeLimit.OF_NODE, _ -> {})
+                    .findUncheckable()
+                    .ifPresent(why -> faults.put(contract.topic(), why)));
+            return faults;
+        };
+        return CompletableFuture.supplyAsync(registry::catchUp, threads)
+                .thenCompose(read -> read.completeOnTimeout(false, BatchCheck.PATIENCE_MS, TimeUnit.MILLISECONDS))
+                .thenCompose(_ ->
+                        slowTurns.hold(NEW_CONTRACTS, threads, () -> CompletableFuture.supplyAsync(search, threads)))
+                .exceptionally(failure -> {
+                    log.warn("the schemas of a new contract could not be tried", failure);
+                    return Map.of();
+                });
     }
 
     /** Reads the newest registrations, without waiting for them. */

@@ -11,7 +11,6 @@ import io.ottla.registry.state.SchemaVersion;
 import io.ottla.registry.state.SubjectName;
 import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.LruCache;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -80,10 +79,10 @@ final class KnownSchemas implements SchemaCatalog {
     }
 
     @Override
-    public List<Integer> ids(String subject) {
-        return image.versions(SubjectName.of(subject)).stream()
-                .sorted(Comparator.comparingInt(SchemaVersion::version).reversed())
-                .map(SchemaVersion::id)
+    public List<Version> newest(String subject, boolean deletedToo, int most) {
+        return image.newestFirst(SubjectName.of(subject), deletedToo)
+                .limit(most)
+                .map(schema -> new Version(schema.version(), schema.id()))
                 .toList();
     }
 

@@ -9,6 +9,7 @@ import io.ottla.parts.ContractCounts;
 import io.ottla.parts.ContractPreview;
 import io.ottla.parts.PartContext;
 import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.ContractSchemas;
 import io.ottla.protocol.api.records.Contracts;
 import io.ottla.records.contract.Breach;
 import io.ottla.records.contract.Contract;
@@ -19,18 +20,24 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** The data contracts of a node. It starts no thread and no client until a topic has a contract. */
-public final class NodeContracts implements AutoCloseable {
+public final class NodeContracts implements ContractSchemas, AutoCloseable {
     private static final Duration TEND_EVERY = Duration.ofSeconds(5);
 
     private final PartContext node;
     private final Broker broker;
     private final ContractCounts counts;
     private final ContractChecks checks;
+    private final RegistryView registry;
+    /** False if the parts serve another cluster, whose topics and schemas this node does not judge. */
+    private final boolean servesItself;
+
     private final Cancellable tending;
     private volatile long scannedSequenceNr = -1;
     private volatile boolean inUse;
@@ -40,10 +47,11 @@ public final class NodeContracts implements AutoCloseable {
         this.node = node;
         this.broker = broker;
         counts = ContractCounts.of(node);
-        checks = new ContractChecks(new RegistryView(() -> RegistryPart.reader(node)), counts);
+        servesItself = node.settings(PartSettings.CLIENTS).getString("bootstrap.servers") == null;
+        registry = new RegistryView(() -> servesItself ? RegistryPart.reader(node) : RegistryPart.separate(node));
+        checks = new ContractChecks(registry, counts);
         node.export(this::metrics);
-        // Else the parts write to another cluster, whose topics this node does not know.
-        if (node.settings(PartSettings.CLIENTS).getString("bootstrap.servers") == null) {
+        if (servesItself) {
             ContractPreview.of(node).use(this::refusal);
         }
         tending = node.system()
@@ -55,6 +63,25 @@ public final class NodeContracts implements AutoCloseable {
     /** What the broker asks. */
     public Contracts checks() {
         return checks;
+    }
+
+    /** A contract that exists may always begin to only count, so that an operator can let its records in. */
+    @Override
+    public CompletionStage<Map<String, String>> findFaults(Map<String, Map<String, String>> settings) {
+        List<Contract> changed = settings.entrySet().stream()
+                .filter(topic -> ContractSettings.isOn(topic.getValue()))
+                .map(topic -> Contract.of(topic.getKey(), topic.getValue()))
+                .filter(contract -> {
+                    Map<String, String> before =
+                            broker.metadata().image().config(ConfigResource.topic(contract.topic()));
+                    return !contract.isOfIds()
+                            && (!ContractSettings.isOn(before)
+                                    || (contract.refuses() && !contract.equals(Contract.of(contract.topic(), before))));
+                })
+                .toList();
+        return changed.isEmpty() || !node.hasTopic(RegistrySettings.TOPIC)
+                ? NONE.findFaults(settings)
+                : checks.findUncheckable(changed);
     }
 
     private Optional<String> refusal(String principal, String client, ProducerRecord<byte[], byte[]> record) {
@@ -110,5 +137,8 @@ public final class NodeContracts implements AutoCloseable {
     public void close() {
         tending.cancel();
         checks.close();
+        if (!servesItself) {
+            registry.closeRegistry();
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.server.contract;
 
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.state.RegistryImage;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +40,21 @@ final class RegistryView {
 
     private SchemaRegistry registry() {
         SchemaRegistry begun = registry;
+        return begun == null ? begin() : begun;
+    }
+
+    private synchronized SchemaRegistry begin() {
+        SchemaRegistry begun = registry;
         if (begun == null) {
             begun = create.get();
             registry = begun;
         }
         return begun;
+    }
+
+    /** Closes a registry that nobody else uses, if it was created. */
+    void closeRegistry() {
+        Optional.ofNullable(registry).ifPresent(SchemaRegistry::close);
     }
 
     /** Reads all that was registered before this call, and tells whether it could. Callers share reads, so they cannot flood the registry. */

@@ -10,7 +10,6 @@ import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.api.cluster.ClusterHandlers;
 import io.ottla.protocol.api.config.ConfigHandlers;
 import io.ottla.protocol.api.group.GroupHandlers;
-import io.ottla.protocol.api.records.Contracts;
 import io.ottla.protocol.api.records.DataHandlers;
 import io.ottla.protocol.api.security.SecurityHandlers;
 import io.ottla.protocol.api.share.ShareHandlers;
@@ -24,6 +23,7 @@ import io.ottla.protocol.net.Listener;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.quota.ConnectionRates;
 import io.ottla.protocol.quota.Quotas;
+import io.ottla.server.contract.NodeContracts;
 import io.ottla.server.lifecycle.StartFailure;
 import io.ottla.server.logging.LogbackLevels;
 import java.io.UncheckedIOException;
@@ -75,20 +75,20 @@ public final class KafkaPorts {
             BrokerNode<NodeCoordinators> node,
             PortSecurity security,
             RequestMetrics metrics,
-            Contracts contracts) {
+            NodeContracts contracts) {
         port.limitConnections(ConnectionRates.of(Broker.of(node), metrics.quotas()));
         port.serve(handlers(Broker.of(node), security, metrics, contracts), node.stallDetector(), security);
     }
 
     /** Every API this node answers. */
     private static ApiHandlers handlers(
-            Broker broker, PortSecurity security, RequestMetrics metrics, Contracts contracts) {
+            Broker broker, PortSecurity security, RequestMetrics metrics, NodeContracts contracts) {
         List<ApiHandler<?, ?>> all = new ArrayList<>();
-        all.addAll(DataHandlers.create(broker, metrics.traffic(), contracts));
-        all.addAll(TopicHandlers.create(broker));
+        all.addAll(DataHandlers.create(broker, metrics.traffic(), contracts.checks()));
+        all.addAll(TopicHandlers.create(broker, contracts));
         all.addAll(ClusterHandlers.create(broker));
         all.addAll(SecurityHandlers.create(broker));
-        all.addAll(ConfigHandlers.create(broker, LogbackLevels.ofProcess(), security::of));
+        all.addAll(ConfigHandlers.create(broker, LogbackLevels.ofProcess(), security::of, contracts));
         all.addAll(GroupHandlers.create(broker));
         all.addAll(StreamsHandlers.create(broker));
         all.addAll(ShareHandlers.create(broker, metrics.traffic()));

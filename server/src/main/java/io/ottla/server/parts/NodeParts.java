@@ -133,8 +133,19 @@ public final class NodeParts {
         return newContext(name, internal, advertised);
     }
 
+    /** A context whose clients reach this node's cluster, also if those of the parts reach another. */
+    public PartContext ownContext(String name, InternalClients internal, AdvertisedAddresses advertised) {
+        boolean partsAreElsewhere = PartSettings.CLIENTS.read(settings.given()).getString("bootstrap.servers") != null;
+        return newContext(
+                name, internal, advertised, PartSettings.CLIENTS.read(partsAreElsewhere ? Map.of() : settings.given()));
+    }
+
     private Context newContext(String name, InternalClients internal, AdvertisedAddresses advertised) {
-        AbstractConfig given = PartSettings.CLIENTS.read(settings.given());
+        return newContext(name, internal, advertised, PartSettings.CLIENTS.read(settings.given()));
+    }
+
+    private Context newContext(
+            String name, InternalClients internal, AdvertisedAddresses advertised, AbstractConfig given) {
         boolean ownCluster = given.getString("bootstrap.servers") == null;
         ClusterClients plain = internal.needsTickets() && ownCluster
                 ? new ClusterClients(

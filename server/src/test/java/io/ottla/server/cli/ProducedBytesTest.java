@@ -130,6 +130,29 @@ class ProducedBytesTest {
     }
 
     @Test
+    void aLogicalTypeThatReadersIgnoreGetsAWarning() throws IOException {
+        var schema =
+                cluster.file("{\"type\":\"bytes\",\"logicalType\":\"decimal\",\"precision\":\"12\",\"scale\":\"2\"}");
+
+        assertThat(cluster.run(0, "schema register prices-value " + schema).err())
+                .contains("readers ignore the logical type decimal");
+        assertThat(cluster.run(0, "produce prices --schema --file " + cluster.file("\"19.99\""))
+                        .err())
+                .contains("readers ignore the logical type decimal");
+    }
+
+    @Test
+    void aSubjectsEscapeCodesDoNotReachTheTerminal() throws IOException {
+        String subject = "red\u001b[31m";
+
+        assertThat(cluster.run(0, "schema register " + subject + " " + cluster.file("\"int\""))
+                                .out()
+                        + cluster.run(0, "schema delete " + subject).out())
+                .contains("registered red", "deleted red")
+                .doesNotContain("\u001b");
+    }
+
+    @Test
     void aKeyIsEncodedWithTheChosenVersion() throws IOException {
         cluster.run(0, "schema register keyed-key " + cluster.file("\"int\""));
         cluster.run(0, "schema register keyed-key " + cluster.file("\"long\""));

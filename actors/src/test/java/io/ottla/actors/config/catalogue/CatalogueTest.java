@@ -143,6 +143,8 @@ class CatalogueTest {
                         "ottla.schema.validation.content",
                         "ottla.schema.validation.json.subject",
                         "ottla.schema.validation.mode",
+                        "ottla.schema.validation.formats",
+                        "ottla.schema.validation.versions",
                         "ottla.election.wait.ms",
                         "ottla.metadata.voters",
                         "ottla.silence.ms",

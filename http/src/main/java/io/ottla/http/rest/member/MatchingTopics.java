@@ -1,7 +1,7 @@
 package io.ottla.http.rest.member;
 
 import io.ottla.records.codec.NamePattern;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.ottla.records.codec;
 
+import io.ottla.schemas.UnfitData;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -26,10 +27,6 @@ final class AvroInput {
 
     void leave() {
         open.removeLast();
-    }
-
-    int bytesLeft() throws IOException {
-        return decoder.inputStream().available();
     }
 
     /** A negative count is followed by the block's size. */

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.ottla.schemas.UnfitData;
+import io.ottla.schemas.avro.AvroMeaningRules;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
@@ -11,7 +13,6 @@ import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.apache.avro.Conversions;
 import org.apache.avro.LogicalType;
 import org.apache.avro.LogicalTypes;
@@ -20,7 +21,7 @@ import org.apache.avro.SchemaBuilder;
 
 /** What Avro's bytes mean by their logical type: decimals, UUIDs and durations. */
 final class AvroMeanings {
-    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
     private static final List<String> DURATION_UNITS = List.of("months", "days", "milliseconds");
     private static final Schema BIG_DECIMAL = SchemaBuilder.record("BigDecimal")
             .fields()
@@ -41,7 +42,9 @@ final class AvroMeanings {
     }
 
     static Optional<UUID> uuid(JsonNode value) {
-        return Optional.of(value.asText()).filter(UUID_TEXT.asMatchPredicate()).map(UUID::fromString);
+        return Optional.of(value.asText())
+                .filter(AvroMeaningRules.UUID_TEXT.asMatchPredicate())
+                .map(UUID::fromString);
     }
 
     static JsonNode ofBytes(Schema type, byte[] bytes) {

@@ -3,6 +3,7 @@ package io.ottla.records.codec;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.ottla.schemas.avro.AvroCheck;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -45,7 +46,7 @@ final class AvroPrinter {
     }
 
     private void value(Schema type, int depth) throws IOException {
-        AvroSize.requireShallow(depth);
+        AvroCheck.requireShallow(depth);
         AvroSize.takeOne(type, size);
         switch (type.getType()) {
             case RECORD -> fields(type, depth + 1);

@@ -1,5 +1,6 @@
 package io.ottla.records.codec;
 
+import io.ottla.schemas.avro.AvroCheck;
 import java.util.List;
 import java.util.Map;
 import org.apache.avro.Schema;
@@ -7,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts what Avro's values and defaults take, because lengths and schemas can make them expand (safety rule X1). */
 final class AvroSize {
-    /** JSON that is nested deeper is refused anyway. */
-    private static final int MAX_DEPTH = 500;
 
     private AvroSize() {}
 
@@ -33,7 +32,7 @@ final class AvroSize {
     }
 
     private static void takeDefault(Schema type, @Nullable Object value, DecodedSize size, int depth) {
-        requireShallow(depth);
+        AvroCheck.requireShallow(depth);
         size.take(DecodedSize.SCALAR);
         switch (type.getType()) {
             case RECORD -> {
@@ -64,12 +63,6 @@ final class AvroSize {
                         value instanceof byte[] bytes
                                 ? bytes.length
                                 : value instanceof String text ? text.length() : 0);
-        }
-    }
-
-    static void requireShallow(int depth) {
-        if (depth > MAX_DEPTH) {
-            throw new UnfitData("The data nests more than " + MAX_DEPTH + " levels deep");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.records.codec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.ottla.schemas.UnfitData;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -3,6 +3,7 @@ package io.ottla.records.codec;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.schemas.UnfitData;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -115,7 +116,7 @@ final class AvroWriter {
             case STRING -> {
                 require(value.isTextual(), path, "a string", value);
                 require(
-                        form != Form.PLAIN
+                        form == Form.STANDARD
                                 || !AvroMeanings.isUuid(type)
                                 || AvroMeanings.uuid(value).isPresent(),
                         path,

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.ottla.schemas.UnfitData;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.ottla.records.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
+import io.ottla.schemas.UnfitData;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Optional;

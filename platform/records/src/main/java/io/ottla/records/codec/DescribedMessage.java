@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.ottla.schemas.Framing;
+import io.ottla.schemas.UnfitData;
 import io.ottla.schemas.protobuf.MessageIndexes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

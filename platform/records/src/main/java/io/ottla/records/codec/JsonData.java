@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.ottla.schemas.UnfitData;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,7 +22,7 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.Optional;
 
-/** The JSON of keys and values. Numbers keep their digits; nesting and lengths are bounded. */
+/** The JSON of keys and values, which is UTF-8 without a mark (RFC 8259, 8.1). Numbers keep their digits; nesting and lengths are bounded. */
 public final class JsonData {
     /** Creates the nodes of trees. */
     public static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -30,6 +31,7 @@ public final class JsonData {
     private static final int MAX_TEXT = 64 << 20;
     private static final int MAX_PLAIN_SCALE = 100;
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+                    .disable(JsonFactory.Feature.CHARSET_DETECTION)
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_DEPTH)
                             .maxStringLength(MAX_TEXT)

@@ -2,9 +2,12 @@ package io.ottla.records.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
-import com.networknt.schema.Schema;
+import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.NamedSchema;
+import io.ottla.schemas.Steps;
+import io.ottla.schemas.UnfitData;
 import io.ottla.schemas.json.JsonSchemaLanguage;
+import io.ottla.schemas.json.JsonValidator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** JSON in UTF-8, checked by its schema when it is written. */
 final class JsonSchemaCodec {
-    private final Schema schema;
+    private final JsonValidator validator;
     private final Set<String> declared = new HashSet<>();
 
     /**
@@ -24,7 +27,7 @@ final class JsonSchemaCodec {
     JsonSchemaCodec(String text, List<NamedSchema> references) {
         JsonNode linked =
                 new JsonSchemaLanguage().parse(text, references, false).linked();
-        this.schema = BoundedCheck.compile(linked);
+        validator = new JsonValidator(linked);
         noteDeclared(linked);
     }
 
@@ -34,13 +37,17 @@ final class JsonSchemaCodec {
         part.forEach(this::noteDeclared);
     }
 
+    void requireCheckable() {
+        validator.requireCheckable();
+    }
+
     /** As {@link PlainCodec#misfit}. The names of members may be data too, so those that the schema lacks are shown as {@code *}. */
-    Optional<String> misfit(JsonNode data, Steps steps) {
+    Optional<String> misfit(JsonNode data, Steps steps, boolean formats) {
         List<Error> errors;
         try {
-            errors = BoundedCheck.errors(schema, data, steps);
-        } catch (UnfitData tooCostly) {
-            throw tooCostly;
+            errors = validator.errors(data, steps, formats);
+        } catch (UnfitData | InvalidSchema uncheckable) {
+            throw uncheckable;
         } catch (RuntimeException e) {
             // The validator compiles the parts of a schema when data first reaches them. Its message may quote that
             // data.
@@ -67,7 +74,9 @@ final class JsonSchemaCodec {
         byte[] bytes = JsonData.bytes(data);
         List<Error> errors;
         try {
-            errors = BoundedCheck.errors(schema, data, bytes.length);
+            errors = validator.errors(data, new Steps(bytes.length), false);
+        } catch (InvalidSchema ofTheSchema) {
+            throw ofTheSchema;
         } catch (RuntimeException e) {
             throw new UnfitData("The data cannot be checked by its JSON schema: " + e.getMessage());
         }

@@ -1,5 +1,8 @@
 package io.ottla.records.codec;
 
+import io.ottla.schemas.CountedPattern;
+import io.ottla.schemas.Steps;
+import io.ottla.schemas.UnfitData;
 import java.util.Collection;
 import java.util.List;
 

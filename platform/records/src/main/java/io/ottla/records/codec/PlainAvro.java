@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.ottla.schemas.avro.AvroCheck;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Optional;
@@ -15,8 +16,12 @@ import org.apache.avro.Schema;
 import org.apache.kafka.common.utils.Utils;
 
 /** Avro. A schema that is just {@code bytes} has no length before them, as Confluent's serializer writes it. */
-record PlainAvro(Schema schema) implements PlainCodec {
+record PlainAvro(Schema schema, AvroCheck check) implements PlainCodec {
     private static final int SAMPLE_DEPTH = 8;
+
+    PlainAvro(Schema schema) {
+        this(schema, new AvroCheck(schema));
+    }
 
     @Override
     public Data read(ByteBuffer bytes, DecodeLimit limit) {
@@ -28,15 +33,16 @@ record PlainAvro(Schema schema) implements PlainCodec {
 
     @Override
     public byte[] write(Data data) {
-        return schema.getType() == Schema.Type.BYTES
-                ? AvroMeanings.toBytes(schema, data.json(), "")
-                : AvroWriter.write(schema, data.json());
+        return check.requireMeanings(
+                schema.getType() == Schema.Type.BYTES
+                        ? AvroMeanings.toBytes(schema, data.json(), "")
+                        : AvroWriter.write(schema, data.json()));
     }
 
     @Override
     public byte[] rewrite(Data data, PlainCodec former) {
         return former instanceof PlainAvro avro && schema.getType() != Schema.Type.BYTES
-                ? AvroWriter.rewrite(schema, data.json(), avro.schema())
+                ? check.requireMeanings(AvroWriter.rewrite(schema, data.json(), avro.schema()))
                 : write(data);
     }
 
@@ -47,14 +53,13 @@ record PlainAvro(Schema schema) implements PlainCodec {
 
     @Override
     public byte[] encode(JsonNode data, boolean strict) {
-        return AvroWriter.encode(schema, data, strict);
+        byte[] bytes = AvroWriter.encode(schema, data, strict);
+        return strict ? check.requireMeanings(bytes) : bytes;
     }
 
     @Override
-    public Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit) {
-        return schema.getType() == Schema.Type.BYTES
-                ? Optional.empty()
-                : AvroCheck.misfit(schema, Utils.toArray(bytes), limit.brief());
+    public Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit, boolean formats) {
+        return check.misfit(Utils.toArray(bytes), limit.brief());
     }
 
     @Override

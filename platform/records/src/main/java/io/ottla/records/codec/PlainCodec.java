@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.SchemaType;
+import io.ottla.schemas.UnfitData;
 import io.ottla.schemas.avro.AvroLanguage;
 import io.ottla.schemas.avro.AvroParseCost;
 import io.ottla.schemas.protobuf.ProtobufLanguage;
@@ -73,9 +74,13 @@ public interface PlainCodec {
     /**
      * Why the bytes behind a schema's id are not wholly of the schema; empty if they are. The sentence names the field, and quotes no data.
      *
+     * @param formats whether a JSON Schema's {@code format} is a demand
      * @throws UnfitData if the check would take too much work or memory
      */
-    Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit);
+    Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit, boolean formats);
+
+    /** Throws {@link InvalidSchema} if a part of the schema cannot judge any data. */
+    default void requireCheckable() {}
 
     /** The name of the schema's record, first message or title; empty if it has none. */
     Optional<String> recordName();

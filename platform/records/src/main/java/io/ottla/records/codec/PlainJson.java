@@ -3,7 +3,11 @@ package io.ottla.records.codec;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.schemas.JsonText;
 import io.ottla.schemas.NamedSchema;
+import io.ottla.schemas.Steps;
+import io.ottla.schemas.UnfitData;
+import io.ottla.schemas.Utf8Bytes;
 import io.ottla.schemas.json.JsonSchemaLanguage;
+import io.ottla.schemas.json.JsonValidator;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class PlainJson implements PlainCodec {
     private final String text;
     private final List<NamedSchema> references;
-    private @Nullable JsonSchemaCodec validating;
+    private volatile @Nullable JsonSchemaCodec validating;
 
     PlainJson(String text, List<NamedSchema> references) {
         this.text = text;
@@ -44,13 +48,21 @@ final class PlainJson implements PlainCodec {
     }
 
     @Override
-    public Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit) {
+    public Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit, boolean formats) {
         byte[] all = Utils.toArray(bytes);
+        if (!Utf8Bytes.areValid(all)) {
+            return Optional.of("The bytes are not JSON in UTF-8");
+        }
         limit.requireTreeFits(all);
         Optional<JsonNode> data = JsonData.parse(all);
         return data.isEmpty()
-                ? Optional.of("The bytes are not JSON, or nest too deeply")
-                : validator().misfit(data.get(), new Steps(all.length, limit.brief()));
+                ? Optional.of("The bytes are not JSON in UTF-8 without a byte order mark, or nest too deeply")
+                : validator().misfit(data.get(), new Steps(all.length, limit.brief()), formats);
+    }
+
+    @Override
+    public void requireCheckable() {
+        validator().requireCheckable();
     }
 
     @Override
@@ -58,15 +70,18 @@ final class PlainJson implements PlainCodec {
         return Optional.ofNullable(JsonText.parse(text).path("title").textValue());
     }
 
-    private synchronized JsonSchemaCodec validator() {
-        if (validating == null) {
-            validating = new JsonSchemaCodec(text, references);
+    /** Two threads may both compile the schema. */
+    private JsonSchemaCodec validator() {
+        JsonSchemaCodec compiled = validating;
+        if (compiled == null) {
+            compiled = new JsonSchemaCodec(text, references);
+            validating = compiled;
         }
-        return validating;
+        return compiled;
     }
 
     @Override
     public JsonNode sample() {
-        return new JsonSchemaLanguage().parse(text, references, false).sample(BoundedCheck.judge());
+        return new JsonSchemaLanguage().parse(text, references, false).sample(JsonValidator.judge());
     }
 }

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
+import io.ottla.schemas.UnfitData;
 import io.ottla.schemas.protobuf.MessageIndexes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ final class PlainProtobuf implements PlainCodec {
     }
 
     @Override
-    public Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit) {
+    public Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit, boolean formats) {
         return ProtobufCheck.misfit(
                 file, bytes, () -> mapping.parse(bytes, limit).getDescriptorForType());
     }

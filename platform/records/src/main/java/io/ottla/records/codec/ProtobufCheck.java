@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import io.ottla.schemas.MalformedRecord;
+import io.ottla.schemas.UnfitData;
 import io.ottla.schemas.protobuf.DynamicMessages;
 import io.ottla.schemas.protobuf.MessageIndexes;
 import java.io.IOException;

@@ -10,6 +10,7 @@ import com.google.protobuf.UninitializedMessageException;
 import com.google.protobuf.util.JsonFormat;
 import io.ottla.schemas.Framing;
 import io.ottla.schemas.MalformedRecord;
+import io.ottla.schemas.UnfitData;
 import io.ottla.schemas.protobuf.DynamicMessages;
 import io.ottla.schemas.protobuf.MessageIndexes;
 import io.ottla.schemas.protobuf.PlainTypes;

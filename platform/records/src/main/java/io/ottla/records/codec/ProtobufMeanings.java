@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.ottla.schemas.UnfitData;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;

@@ -8,6 +8,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.WireFormat;
 import com.google.protobuf.util.JsonFormat;
 import io.ottla.schemas.SchemaLanguage;
+import io.ottla.schemas.UnfitData;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

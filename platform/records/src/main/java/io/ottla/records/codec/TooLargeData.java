@@ -1,5 +1,7 @@
 package io.ottla.records.codec;
 
+import io.ottla.schemas.UnfitData;
+
 /** Data would expand beyond its {@link DecodeLimit}. It may well fit its schema. */
 public final class TooLargeData extends UnfitData {
     private static final long serialVersionUID = 1L;

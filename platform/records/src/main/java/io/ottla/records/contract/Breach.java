@@ -17,6 +17,8 @@ public record Breach(Cause cause, String message, boolean mayBeOutdated) {
         UNKNOWN_SCHEMA,
         /** The schema is not in the topic's subject. */
         WRONG_SUBJECT,
+        /** The schema is in the subject, but not among the newest versions that the topic takes. */
+        OLD_VERSION,
         /** The data does not fit the schema. */
         CONTENT,
         /** The check would take too much work or memory, or the schema cannot be used. */

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param values the same for values
  * @param content whether data must also fit the schema that it names
  * @param jsonSubject the subject of values that are plain JSON; empty if there are none
+ * @param versions how many of a subject's newest versions pass; 0 for all, soft-deleted ones too
+ * @param formats whether a JSON Schema's {@code format} is a demand
  * @param refuses false if wrong records are only counted
  */
 public record Contract(
@@ -19,6 +21,8 @@ public record Contract(
         @Nullable Strategy values,
         boolean content,
         String jsonSubject,
+        int versions,
+        boolean formats,
         boolean refuses) {
     /** How serializers name a subject. */
     public enum Strategy {
@@ -35,21 +39,24 @@ public record Contract(
         }
     }
 
-    /** The contract in a topic's settings, which are valid. */
+    /** The contract in a topic's own settings, which are valid. */
     public static Contract of(String topic, Map<String, String> settings) {
         return new Contract(
                 topic,
-                strategy(settings, ContractSettings.KEYS, ContractSettings.KEY_STRATEGY),
-                strategy(settings, ContractSettings.VALUES, ContractSettings.VALUE_STRATEGY),
+                strategy(
+                        settings,
+                        ContractSettings.isTrue(settings, ContractSettings.KEYS),
+                        ContractSettings.KEY_STRATEGY),
+                strategy(settings, ContractSettings.checksValues(settings), ContractSettings.VALUE_STRATEGY),
                 ContractSettings.isTrue(settings, ContractSettings.CONTENT),
                 ContractSettings.text(settings, ContractSettings.JSON_SUBJECT),
+                ContractSettings.versions(settings),
+                ContractSettings.isTrue(settings, ContractSettings.FORMATS),
                 !ContractSettings.text(settings, ContractSettings.MODE).equals("count"));
     }
 
-    private static @Nullable Strategy strategy(Map<String, String> settings, String enabled, String strategy) {
-        return ContractSettings.isTrue(settings, enabled)
-                ? Strategy.of(ContractSettings.text(settings, strategy))
-                : null;
+    private static @Nullable Strategy strategy(Map<String, String> settings, boolean enabled, String strategy) {
+        return enabled ? Strategy.of(ContractSettings.text(settings, strategy)) : null;
     }
 
     /** Whether the ids and guids alone decide. */

@@ -4,20 +4,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.limits.OversizedRecord;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.SchemaCatalog.Entry;
+import io.ottla.records.SchemaCatalog.Version;
 import io.ottla.records.codec.CodecCache;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.PlainCodec;
-import io.ottla.records.codec.UnfitData;
 import io.ottla.records.contract.Breach.Cause;
 import io.ottla.records.contract.Contract.Strategy;
 import io.ottla.schemas.Framing;
 import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.LruCache;
 import io.ottla.schemas.SchemaType;
+import io.ottla.schemas.UnfitData;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class ContractCheck {
     private static final int REMEMBERED_SCHEMAS = 128;
 
-    /** Plain JSON is tried with so many versions, which bounds the work for one record (safety rule X1). */
-    private static final int JSON_VERSIONS = 100;
+    /** Plain JSON is tried with so many versions, and a new contract too. That bounds the work for each (safety rule X1). */
+    private static final int TRIED_VERSIONS = 100;
 
     private final Contract contract;
     private final SchemaCatalog catalog;
@@ -47,6 +50,32 @@ public final class ContractCheck {
         this.catalog = catalog;
         this.limit = limit;
         this.admitted = admitted;
+    }
+
+    /** Why a schema that the contract would check content by cannot be used; empty if all can. Soft-deleted versions do not count. */
+    public Optional<String> findUncheckable() {
+        return Stream.of(
+                        contract.content() && contract.keys() == Strategy.TOPIC ? topicSubject(true) : "",
+                        contract.content() && contract.values() == Strategy.TOPIC ? topicSubject(false) : "",
+                        contract.jsonSubject())
+                .filter(subject -> !subject.isEmpty())
+                .map(catalog::aliased)
+                .flatMap(subject -> newest(subject, false, triedVersions()).stream()
+                        .flatMap(version -> whyUncheckable(subject, version).stream()))
+                .findFirst();
+    }
+
+    private Optional<String> whyUncheckable(String subject, Version version) {
+        try {
+            Entry schema = catalog.byId(subject, version.id());
+            if (!isEncoded(schema)) {
+                codec(schema).requireCheckable();
+            }
+            return Optional.empty();
+        } catch (InvalidSchema unusable) {
+            return Optional.of("Version " + version.number() + " of subject " + subject + " cannot check records: "
+                    + unusable.getMessage() + ". Register a mended version, and delete that one.");
+        }
     }
 
     /** The first thing that is wrong with a record. A tombstone passes with any key, so that every key can be deleted. */
@@ -103,13 +132,23 @@ public final class ContractCheck {
                     breach(Cause.UNKNOWN_SCHEMA, id.key(), "names " + id + ", which the registry lacks" + wanted));
         }
         List<String> subjects = strategy == Strategy.TOPIC ? List.of(ofTopic) : recordSubjects(schema, strategy);
-        Optional<String> subject =
-                subjects.stream().filter(one -> has(one, schema)).findFirst();
-        if (subject.isEmpty()) {
+        List<String> holding =
+                subjects.stream().flatMap(one -> holding(one, schema)).toList();
+        if (holding.isEmpty()) {
             String why = subjects.isEmpty()
                     ? "has no record name for the subject name strategy"
                     : "is not in subject " + subjects.get(0);
             return always(breach(Cause.WRONG_SUBJECT, id.key(), "names " + id + ", which " + why));
+        }
+        Optional<String> subject =
+                holding.stream().filter(one -> isRecent(one, schema)).findFirst();
+        if (subject.isEmpty()) {
+            return always(breach(
+                    Cause.OLD_VERSION,
+                    id.key(),
+                    "names " + id + ", which is version " + schema.versions().get(holding.get(0)) + " of subject "
+                            + holding.get(0) + "; the topic takes only its newest "
+                            + (contract.versions() == 1 ? "version" : contract.versions() + " versions")));
         }
         admitted.accept(id);
         if (!contract.content() || isEncoded(schema)) {
@@ -145,13 +184,31 @@ public final class ContractCheck {
         return names.stream().map(name -> prefix + name).toList();
     }
 
-    /** Deserializers also find a schema under the subject's name in another context. */
-    private boolean has(String subject, Entry schema) {
+    /** The subjects of this name that have the schema. Deserializers also find it under the name in another context. */
+    private Stream<String> holding(String subject, Entry schema) {
         String meant = catalog.aliased(subject);
-        return schema.versions().containsKey(meant)
-                || schema.versions().subMap(":.", ":/").keySet().stream()
-                        .anyMatch(other ->
-                                other.substring(other.indexOf(':', 1) + 1).equals(meant));
+        return Stream.concat(
+                Stream.of(meant).filter(schema.versions()::containsKey),
+                schema.versions().subMap(":.", ":/").keySet().stream()
+                        .filter(other ->
+                                other.substring(other.indexOf(':', 1) + 1).equals(meant)));
+    }
+
+    private boolean isRecent(String subject, Entry schema) {
+        return contract.versions() == 0
+                || newest(subject, false, contract.versions()).stream()
+                        .anyMatch(version -> Objects.equals(
+                                version.number(), schema.versions().get(subject)));
+    }
+
+    /** Empty for a subject that the registry lacks. */
+    private List<Version> newest(String subject, boolean deletedToo, int most) {
+        try {
+            return catalog.newest(subject, deletedToo, most);
+        } catch (SchemaCatalog.Missing missing) {
+            requireAllowed(missing);
+            return List.of();
+        }
     }
 
     /** Whether serializers encrypt or encode the data after they have checked it. Encrypted fields stay valid Avro and Protobuf. */
@@ -165,7 +222,7 @@ public final class ContractCheck {
 
     private Optional<Breach> judgeContent(PlainCodec codec, ByteBuffer data, boolean key, String schema) {
         try {
-            return codec.misfit(data, limit)
+            return codec.misfit(data, limit, contract.formats())
                     .flatMap(why -> breach(Cause.CONTENT, key, "does not fit " + schema + ". " + why));
         } catch (UnfitData tooCostly) {
             return breach(Cause.UNCHECKABLE, key, "cannot be checked by " + schema + ": " + tooCostly.getMessage());
@@ -193,19 +250,17 @@ public final class ContractCheck {
 
     private List<Entry> jsonVersions() {
         if (jsonVersions == null) {
-            try {
-                String subject = catalog.aliased(contract.jsonSubject());
-                jsonVersions = catalog.ids(subject).stream()
-                        .limit(JSON_VERSIONS)
-                        .map(id -> catalog.byId(subject, id))
-                        .filter(schema -> schema.type() == SchemaType.JSON)
-                        .toList();
-            } catch (SchemaCatalog.Missing missing) {
-                requireAllowed(missing);
-                jsonVersions = List.of();
-            }
+            String subject = catalog.aliased(contract.jsonSubject());
+            jsonVersions = newest(subject, contract.versions() == 0, triedVersions()).stream()
+                    .map(version -> catalog.byId(subject, version.id()))
+                    .filter(schema -> schema.type() == SchemaType.JSON)
+                    .toList();
         }
         return jsonVersions;
+    }
+
+    private int triedVersions() {
+        return contract.versions() == 0 ? TRIED_VERSIONS : Math.min(TRIED_VERSIONS, contract.versions());
     }
 
     private static PlainCodec codec(Entry schema) {
@@ -213,7 +268,8 @@ public final class ContractCheck {
     }
 
     private static Optional<Breach> breach(Cause cause, boolean key, String what) {
-        boolean ofRegistry = cause == Cause.UNKNOWN_SCHEMA || cause == Cause.WRONG_SUBJECT;
+        boolean ofRegistry =
+                cause == Cause.UNKNOWN_SCHEMA || cause == Cause.WRONG_SUBJECT || cause == Cause.OLD_VERSION;
         return Optional.of(new Breach(cause, (key ? "The key " : "The value ") + what, ofRegistry));
     }
 }

@@ -11,7 +11,7 @@ import io.ottla.records.Payload;
 import io.ottla.records.ShownRecord;
 import io.ottla.records.codec.Bytes;
 import io.ottla.records.codec.JsonData;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;

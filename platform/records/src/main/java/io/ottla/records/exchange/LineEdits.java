@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.records.codec.JsonData;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;

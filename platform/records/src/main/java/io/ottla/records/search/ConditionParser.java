@@ -1,7 +1,7 @@
 package io.ottla.records.search;
 
 import io.ottla.records.codec.JsonData;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

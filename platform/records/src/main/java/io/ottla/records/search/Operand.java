@@ -2,7 +2,7 @@ package io.ottla.records.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.records.codec.JsonData;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -12,7 +12,7 @@ import io.ottla.records.RecordDecoder;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.ShownRecord;
 import io.ottla.records.codec.JsonData;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;

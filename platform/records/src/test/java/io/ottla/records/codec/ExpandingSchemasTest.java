@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.ottla.schemas.CountedPattern;
 import io.ottla.schemas.SchemaType;
+import io.ottla.schemas.Steps;
+import io.ottla.schemas.UnfitData;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
@@ -78,12 +81,12 @@ class ExpandingSchemasTest {
         return Stream.of(
                 Arguments.of("{'pattern':'^(\\\\w+\\\\s?){1,40}$'}", "'" + "a".repeat(60) + "!'", TOO_MANY_STEPS),
                 Arguments.of("{'pattern':'" + "(|)".repeat(60) + "(?!)'}", "''", TOO_MANY_STEPS),
-                Arguments.of("{'pattern':'" + "(a*)?".repeat(60) + "(?!)'}", "''", TOO_MANY_STEPS),
+                Arguments.of("{'pattern':'" + "(a*)?".repeat(60) + "(?!)'}", "'aaaaaaaaaa'", TOO_MANY_STEPS),
                 Arguments.of(
                         "{'patternProperties':{'^(\\\\w+\\\\s?){1,40}$':{}}}",
                         "{'" + "a".repeat(60) + "!':1}",
                         TOO_MANY_STEPS),
-                Arguments.of("{'pattern':'^(a|b)*$'}", "'" + "ab".repeat(500_000) + "'", "nests too deeply"),
+                Arguments.of("{'pattern':'(?i)^(a|b)*$'}", "'" + "ab".repeat(500_000) + "'", "nests too deeply"),
                 Arguments.of(nested.replace("KEYWORD", "allOf"), "''", TOO_MANY_STEPS),
                 Arguments.of(nested.replace("KEYWORD", "anyOf"), "5", TOO_MANY_STEPS),
                 Arguments.of("{'allOf':[{'$ref':'#'}]}", "5", "nests too deeply"));

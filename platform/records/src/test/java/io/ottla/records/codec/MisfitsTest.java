@@ -2,10 +2,13 @@ package io.ottla.records.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.schemas.SchemaType;
+import io.ottla.schemas.UnfitData;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -148,8 +151,85 @@ class MisfitsTest {
                 .isEqualTo(fits);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"type":"string","logicalType":"uuid"}                           | 00             | is no UUID
+            {"type":"string","logicalType":"uuid"}                           | 06 616263      | is no UUID
+            {"type":"bytes","logicalType":"decimal","precision":4,"scale":2} | 0a 31322e3334  | more than 4 digits
+            {"type":"bytes","logicalType":"decimal","precision":4,"scale":2} | 04 2710        | more than 4 digits
+            {"type":"bytes","logicalType":"decimal","precision":4,"scale":2} | 04 270f        |
+            {"type":"bytes","logicalType":"decimal","precision":4,"scale":2} | 08 ffffd8f1    |
+            {"type":"bytes","logicalType":"decimal","precision":4,"scale":2} | 00             | has no bytes
+            {"type":"bytes","logicalType":"big-decimal"}                     | 06 0201 04     |
+            {"type":"bytes","logicalType":"big-decimal"}                     | 04 0004        | has no digits
+            {"type":"int","logicalType":"time-millis"}                       | 01             | outside the day
+            {"type":"int","logicalType":"date"}                              | feffffff0f     |
+            "boolean"                                                        | 02             | neither true nor false
+            """)
+    void anAvroValueMustHaveItsMeaning(String type, String hex, String why) {
+        String schema = "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"f\",\"type\":" + type + "}]}";
+        Optional<String> misfit = misfit(
+                PlainCodec.of(SchemaType.AVRO, schema, List.of(), false),
+                HexFormat.of().parseHex(hex.replace(" ", "")));
+
+        if (why == null) {
+            assertThat(misfit).isEmpty();
+        } else {
+            assertThat(misfit.orElseThrow()).contains(why, "at the field f");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"type":"string","logicalType":"uuid"}                           | "n/a"
+            {"type":"int","logicalType":"time-millis"}                       | 86400000
+            {"type":"bytes","logicalType":"decimal","precision":4,"scale":2} | {"base64":"MTIuMzQ="}
+            """)
+    void noWriterMakesWhatTheCheckRefuses(String schema, String data) {
+        PlainCodec codec = PlainCodec.of(SchemaType.AVRO, schema, List.of(), false);
+
+        assertThatThrownBy(() -> codec.encode(JsonData.require(data), true)).isInstanceOf(UnfitData.class);
+        assertThatThrownBy(() -> codec.write(new PlainCodec.Data(JsonData.require(data), null)))
+                .isInstanceOf(UnfitData.class);
+    }
+
+    @Test
+    void jsonIsUtf8WithoutAMark() {
+        PlainCodec codec = PlainCodec.of(SchemaType.JSON, "{}", List.of(), false);
+
+        assertThat(misfit(codec, "\"Köln 👍\"".getBytes(UTF_8))).isEmpty();
+        for (String charset : List.of("UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32", "ISO-8859-1")) {
+            assertThat(misfit(codec, "\"Köln\"".getBytes(Charset.forName(charset))))
+                    .as(charset)
+                    .isPresent();
+        }
+        for (String hex : List.of("efbbbf7b7d", "7b007d00", "22c0af22", "22eda08022")) {
+            assertThat(misfit(codec, HexFormat.of().parseHex(hex))).as(hex).isPresent();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "'$schema':'http://json-schema.org/draft-07/schema#',",
+                "'$schema':'https://json-schema.org/draft/2020-12/schema',"
+            })
+    void aFormatIsANoteInEveryDraftUnlessItIsDemanded(String draft) {
+        PlainCodec codec = PlainCodec.of(
+                SchemaType.JSON, ("{" + draft + "'format':'date-time'}").replace('\'', '"'), List.of(), false);
+        String withoutZone = "\"2026-12-01T10:00:00.123456\"";
+
+        assertThat(codec.encode(JsonData.require(withoutZone), true)).isNotEmpty();
+        assertThat(misfit(codec, withoutZone.getBytes(UTF_8))).isEmpty();
+        assertThat(codec.misfit(UTF_8.encode(withoutZone), DecodeLimit.OF_NODE, true))
+                .isPresent();
+        assertThat(codec.misfit(UTF_8.encode("\"2026-12-01T10:00:00Z\""), DecodeLimit.OF_NODE, true))
+                .isEmpty();
+    }
+
     private static Optional<String> misfit(PlainCodec codec, byte[] bytes) {
-        return codec.misfit(ByteBuffer.wrap(bytes), DecodeLimit.OF_NODE);
+        return codec.misfit(ByteBuffer.wrap(bytes), DecodeLimit.OF_NODE, false);
     }
 
     private static boolean holds(String keyword, int order) {

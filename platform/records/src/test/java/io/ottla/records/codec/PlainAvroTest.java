@@ -3,6 +3,7 @@ package io.ottla.records.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.schemas.UnfitData;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -58,7 +59,6 @@ class PlainAvroTest {
             {'type':'bytes','logicalType':'big-decimal'} | 1.25 | '\\u0002\\u007d\\u0004'
             {'type':'int','logicalType':'date'} | '2026-12-26' | 20813
             {'type':'int','logicalType':'time-millis'} | '10:15:00' | 36900000
-            {'type':'int','logicalType':'time-millis'} | -1 | -1
             {'type':'long','logicalType':'time-micros'} | '00:00:00.000001' | 1
             {'type':'long','logicalType':'timestamp-millis'} | '1969-12-31T23:59:59.999Z' | -1
             {'type':'long','logicalType':'timestamp-millis'} | '+292278994-08-17T07:12:55.807Z' | 9223372036854775807

@@ -65,7 +65,9 @@ class PlainCodecTest {
         PlainCodec codec =
                 PlainCodec.of(SchemaType.JSON, "{\"properties\":{\"v\":" + property + "}}", List.of(), false);
 
-        assertThatThrownBy(() -> codec.encode(JsonData.require("{}"), false)).isInstanceOf(InvalidSchema.class);
+        assertThatThrownBy(() -> codec.encode(JsonData.require("{\"v\":\"a\"}"), false))
+                .isInstanceOf(InvalidSchema.class);
+        assertThatThrownBy(codec::requireCheckable).isInstanceOf(InvalidSchema.class);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.schemas.JsonText;
+import io.ottla.schemas.UnfitData;
 import io.ottla.schemas.protobuf.ProtobufLanguage;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -27,6 +27,10 @@ public final class JsonSchemaLanguage implements SchemaLanguage {
         if (strict) {
             documents.requireTargets(document);
         }
-        return new JsonSchema(document, Linker.link(document, documents));
+        JsonNode linked = Linker.link(document, documents);
+        if (strict) {
+            SchemaPatterns.in(linked).forEach(SchemaPatterns::compile);
+        }
+        return new JsonSchema(document, linked);
     }
 }

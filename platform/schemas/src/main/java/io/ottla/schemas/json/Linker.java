@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -64,6 +65,22 @@ final class Linker {
             definitions.add(linker.copy(next.schema().node(), next.scope()));
         }
         return linked;
+    }
+
+    /** Each schema in a linked document, once. */
+    static List<JsonNode> parts(JsonNode linked) {
+        List<JsonNode> parts = new ArrayList<>();
+        Set<Identity> seen = new HashSet<>();
+        Consumer<JsonNode> add = part -> {
+            if (seen.add(new Identity(part))) {
+                parts.add(part);
+            }
+        };
+        linked.path("definitions").forEach(add);
+        for (int next = 0; next < parts.size(); next++) {
+            Keywords.eachSubschema(parts.get(next), add);
+        }
+        return parts;
     }
 
     /** Values are checked by draft 7 if a schema names no draft, as in Confluent's serializers. */

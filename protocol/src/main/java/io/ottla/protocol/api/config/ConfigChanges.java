@@ -8,17 +8,21 @@ import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.ConfigResult;
 import io.ottla.actors.controller.Controller.ConfigsAltered;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.limits.ContractSettings;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ClusterView;
+import io.ottla.protocol.api.ContractSchemas;
 import io.ottla.protocol.api.Deadlines;
 import io.ottla.protocol.api.LaterReply;
 import io.ottla.protocol.api.Repeated;
 import io.ottla.protocol.listener.ListenerSecurity;
 import io.ottla.protocol.listener.SecurityChanges;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,8 +38,14 @@ final class ConfigChanges {
     private final Broker broker;
     private final LogLevels logLevels;
     private final Function<String, Optional<ListenerSecurity>> running;
+    private final ContractSchemas schemas;
 
-    ConfigChanges(Broker broker, LogLevels logLevels, Function<String, Optional<ListenerSecurity>> running) {
+    ConfigChanges(
+            Broker broker,
+            LogLevels logLevels,
+            Function<String, Optional<ListenerSecurity>> running,
+            ContractSchemas schemas) {
+        this.schemas = schemas;
         this.broker = broker;
         this.logLevels = logLevels;
         this.running = running;
@@ -102,6 +112,30 @@ final class ConfigChanges {
             ConfigRefusal twice = ConfigRefusal.invalid("Each resource must appear at most once.");
             Repeated.names(asked, ConfigAsked::key).forEach(key -> outcomes.add(ConfigOutcome.refused(key, twice)));
             Repeated.without(asked, ConfigAsked::key).forEach(this::consider);
+            return schemas.findFaults(newContracts()).thenCompose(this::submitOthers);
+        }
+
+        /** All settings that each topic would have whose contract changes. */
+        private Map<String, Map<String, String>> newContracts() {
+            Map<String, Map<String, String>> byTopic = new HashMap<>();
+            for (ConfigChange change : changes) {
+                if (change.resource().type() == ConfigResource.Type.TOPIC
+                        && change.values().keySet().stream().anyMatch(ContractSettings.NAMES::contains)) {
+                    Map<String, String> settings = new HashMap<>(cluster.image().config(change.resource()));
+                    change.values().forEach((name, value) -> settings.compute(name, (_, _) -> value.orElse(null)));
+                    byTopic.put(change.resource().name(), settings);
+                }
+            }
+            return byTopic;
+        }
+
+        private CompletionStage<List<ConfigOutcome>> submitOthers(Map<String, String> faultsByTopic) {
+            faultsByTopic.forEach((topic, fault) -> {
+                ConfigResource resource = ConfigResource.topic(topic);
+                changes.removeIf(change -> change.resource().equals(resource));
+                outcomes.add(new ConfigOutcome(
+                        Objects.requireNonNull(accepted.remove(resource)), Errors.INVALID_CONFIG, fault));
+            });
             if (changes.isEmpty()) {
                 return CompletableFuture.completedFuture(outcomes);
             }

@@ -2,6 +2,7 @@ package io.ottla.protocol.api.config;
 
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
+import io.ottla.protocol.api.ContractSchemas;
 import io.ottla.protocol.listener.ListenerSecurity;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +14,11 @@ public final class ConfigHandlers {
 
     /** The handlers of a node with these log levels, and with this running security by listener name. */
     public static List<ApiHandler<?, ?>> create(
-            Broker broker, LogLevels logLevels, Function<String, Optional<ListenerSecurity>> running) {
-        ConfigChanges changes = new ConfigChanges(broker, logLevels, running);
+            Broker broker,
+            LogLevels logLevels,
+            Function<String, Optional<ListenerSecurity>> running,
+            ContractSchemas schemas) {
+        ConfigChanges changes = new ConfigChanges(broker, logLevels, running, schemas);
         return List.of(
                 new DescribeConfigsHandler(broker, logLevels),
                 new AlterConfigsHandler(changes),

@@ -10,12 +10,14 @@ import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.api.ClusterView;
+import io.ottla.protocol.api.ContractSchemas;
 import io.ottla.protocol.api.Deadlines;
 import io.ottla.protocol.api.LaterReply;
 import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.config.ConfigEntries;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
@@ -25,8 +27,10 @@ import org.apache.kafka.common.protocol.Errors;
 /** CreateTopics: creates topics, or only says whether they could be; from version 5 with what they became (KIP-525). */
 final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, CreateTopicsResponseData> {
     private final Broker broker;
+    private final ContractSchemas schemas;
 
-    CreateTopicsHandler(Broker broker) {
+    CreateTopicsHandler(Broker broker, ContractSchemas schemas) {
+        this.schemas = schemas;
         this.broker = broker;
     }
 
@@ -47,11 +51,20 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         }
         LaterReply.send(
                 ApiKeys.CREATE_TOPICS,
-                broker.controller()
-                        .createTopics(creations.accepted(), request.validateOnly(), Deadlines.of(request.timeoutMs())),
-                changed -> response(
+                schemas.findFaults(creations.newSettings()).thenCompose(faults -> {
+                    faults.forEach(creations::refuseSettings);
+                    return creations.accepted().isEmpty()
+                            ? CompletableFuture.completedFuture(List.<TopicResult>of())
+                            : broker.controller()
+                                    .createTopics(
+                                            creations.accepted(),
+                                            request.validateOnly(),
+                                            Deadlines.of(request.timeoutMs()))
+                                    .thenApply(changed -> changed.results());
+                }),
+                results -> response(
                         creations,
-                        changed.results().stream()
+                        results.stream()
                                 .map(one -> result(cluster, creations, one))
                                 .toList()),
                 error -> response(

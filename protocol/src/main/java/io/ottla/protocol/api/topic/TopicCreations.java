@@ -91,6 +91,20 @@ public final class TopicCreations {
         }
     }
 
+    /** The settings of the accepted topics that do not exist yet. */
+    Map<String, Map<String, String>> newSettings() {
+        Map<String, Map<String, String>> settings = new HashMap<>();
+        accepted.forEach((name, topic) -> settings.put(name, topic.configs()));
+        settings.keySet().removeIf(name -> cluster.image().topics().topic(name).isPresent());
+        return settings;
+    }
+
+    /** Refuses an accepted topic for a fault of its settings. */
+    void refuseSettings(String name, String fault) {
+        accepted.remove(name);
+        refuse(name, Errors.INVALID_CONFIG, fault);
+    }
+
     /** The topics to create. */
     public List<NewTopic> accepted() {
         return List.copyOf(accepted.values());

@@ -56,19 +56,22 @@ record HttpCatalog(RegistryAddress address, ClusterOptions cluster) implements S
     }
 
     @Override
-    public List<Integer> ids(String subject) {
+    public List<Version> newest(String subject, boolean deletedToo, int most) {
         String path = "/subjects/" + RegistryConnection.encode(subject) + "/versions";
         return find(
                 "subject " + subject,
                 connection -> connection
-                        .get(path + "?deleted=true")
+                        .get(path + "?deleted=" + deletedToo)
                         .valueStream()
                         .map(JsonNode::asInt)
                         .sorted(Comparator.reverseOrder())
-                        .map(version -> connection
-                                .get(path + "/" + version + "?deleted=true")
-                                .path("id")
-                                .asInt())
+                        .limit(most)
+                        .map(version -> new Version(
+                                version,
+                                connection
+                                        .get(path + "/" + version + "?deleted=true")
+                                        .path("id")
+                                        .asInt()))
                         .toList());
     }
 

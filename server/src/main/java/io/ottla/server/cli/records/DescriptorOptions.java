@@ -1,7 +1,7 @@
 package io.ottla.server.cli.records;
 
 import io.ottla.records.codec.DescribedMessage;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.server.cli.command.UsageError;

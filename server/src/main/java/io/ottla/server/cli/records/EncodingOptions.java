@@ -7,7 +7,7 @@ import io.ottla.records.RecordDecoder;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Launcher;
 import io.ottla.server.cli.command.UsageError;

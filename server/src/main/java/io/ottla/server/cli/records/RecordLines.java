@@ -8,17 +8,19 @@ import io.ottla.records.Correction;
 import io.ottla.records.DeadLetters;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.codec.JsonData;
-import io.ottla.records.codec.UnfitData;
 import io.ottla.records.exchange.JsonLines;
 import io.ottla.schemas.Framing;
+import io.ottla.schemas.UnfitData;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.output.Words;
 import java.io.PrintStream;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.utils.Utils;
@@ -53,6 +55,10 @@ final class RecordLines implements AutoCloseable {
         this.topic = topic;
         keys = encoding.encoder(cluster, topic, true);
         values = encoding.encoder(cluster, topic, false);
+        Stream.concat(keys.stream(), values.stream())
+                .flatMap(encoder ->
+                        encoder instanceof SubjectEncoder ofSubject ? ofSubject.warnings().stream() : Stream.empty())
+                .forEach(warning -> err.println("ottla: " + Words.oneLine(warning)));
         correction = encoding.correction(cluster, topic);
         originals = new Originals(cluster);
     }

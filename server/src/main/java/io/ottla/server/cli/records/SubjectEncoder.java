@@ -4,9 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.records.KnownSchema;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.codec.JsonData;
-import io.ottla.records.codec.UnfitData;
+import io.ottla.schemas.UnfitData;
 import io.ottla.server.cli.command.CommandFailure;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,6 +32,11 @@ final class SubjectEncoder implements EncodingOptions.Encoder {
         this.chosen = version != null;
         this.message = message;
         first = fetch(() -> version == null ? catalog.latest(subject) : catalog.version(subject, version));
+    }
+
+    /** As {@link KnownSchema#warnings}. */
+    List<String> warnings() {
+        return first.warnings();
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.KeyValues;
 import io.ottla.server.cli.options.RegistryAddress;
 import io.ottla.server.cli.output.Console;
+import io.ottla.server.cli.output.Words;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -85,6 +86,7 @@ public final class ValidateCommand implements Callable<Integer> {
             TailReader reader = TailReader.of(cluster, consumer, topic, null, true, console.err());
             ContractCheck check =
                     new ContractCheck(contract(tried), registry.catalog(cluster), DecodeLimit.OF_COMMAND, id -> {});
+            check.findUncheckable().ifPresent(why -> console.err().println("ottla: " + Words.oneLine(why)));
             reader.remarks(start).forEach(remark -> console.err().println("ottla: " + remark));
             reader.read(start, false, new RecordPrinter(console.out(), Long.MAX_VALUE, record -> line(check, record)));
         } catch (SchemaCatalog.Unavailable outage) {
@@ -116,7 +118,7 @@ public final class ValidateCommand implements Callable<Integer> {
         try (Admin admin = cluster.admin()) {
             Await.result(admin.describeConfigs(List.of(resource)).all()).values().stream()
                     .flatMap(config -> config.entries().stream())
-                    .filter(entry -> entry.value() != null)
+                    .filter(entry -> entry.value() != null && !entry.isDefault())
                     .forEach(entry -> settings.put(entry.name(), entry.value()));
         }
         settings.putAll(tried);
@@ -135,7 +137,7 @@ public final class ValidateCommand implements Callable<Integer> {
         }
         byCause.merge(breach.get().cause().label(), 1L, Long::sum);
         String line = "partition " + record.partition() + ", offset " + record.offset() + ": "
-                + breach.get().message() + System.lineSeparator();
+                + Words.oneLine(breach.get().message()) + System.lineSeparator();
         return ++wrong <= shown ? line.getBytes(UTF_8) : new byte[0];
     }
 }

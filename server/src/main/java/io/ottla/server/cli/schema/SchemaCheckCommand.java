@@ -48,7 +48,7 @@ final class SchemaCheckCommand implements Callable<Integer> {
                 "/compatibility/subjects/" + source.subjectPart() + "/versions"
                         + version.map(number -> "/" + RegistryOptions.part(number))
                                 .orElse("") + "?verbose=true",
-                console.in());
+                console);
         boolean compatible = verdict.path("is_compatible").asBoolean();
         output.print(console.out(), verdict, out -> print(out, compatible, verdict));
         if (compatible && version.isEmpty() && isNew()) {

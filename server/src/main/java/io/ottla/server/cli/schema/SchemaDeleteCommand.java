@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.ottla.server.cli.options.Confirmation;
 import io.ottla.server.cli.options.RegistryOptions;
 import io.ottla.server.cli.output.Console;
+import io.ottla.server.cli.output.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ final class SchemaDeleteCommand implements Callable<Integer> {
         (gone.isArray() ? gone : JsonNodeFactory.instance.arrayNode().add(gone))
                 .forEach(number -> versions.add(number.asText()));
         console.out()
-                .println("deleted " + subject + " version" + (versions.size() == 1 ? " " : "s ")
+                .println("deleted " + Words.oneLine(subject) + " version" + (versions.size() == 1 ? " " : "s ")
                         + String.join(", ", versions));
         return 0;
     }

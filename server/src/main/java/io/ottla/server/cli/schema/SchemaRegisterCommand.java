@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.server.cli.options.RegistryOptions;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
+import io.ottla.server.cli.output.Words;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -36,11 +37,11 @@ final class SchemaRegisterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         JsonNode registered = source.post(
-                registry, "/subjects/" + source.subjectPart() + "/versions?normalize=" + normalize, console.in());
+                registry, "/subjects/" + source.subjectPart() + "/versions?normalize=" + normalize, console);
         output.print(
                 console.out(),
                 registered,
-                out -> out.println("registered " + source.subject() + " version "
+                out -> out.println("registered " + Words.oneLine(source.subject()) + " version "
                         + registered.path("version").asText() + " with id "
                         + registered.path("id").asText()));
         return 0;

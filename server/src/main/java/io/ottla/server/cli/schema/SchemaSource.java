@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.schemas.avro.AvroMeaningRules;
 import io.ottla.serdes.registry.RegistryException;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.RegistryOptions;
+import io.ottla.server.cli.output.Console;
+import io.ottla.server.cli.output.Words;
 import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,11 +66,16 @@ final class SchemaSource {
         return RegistryOptions.part(subject);
     }
 
-    /** Posts the schema to a path of the registry. */
-    JsonNode post(RegistryOptions registry, String path, InputStream standardInput) throws IOException {
-        String text = text(standardInput);
+    /** Posts the schema to a path of the registry, and warns of its parts that have no effect. */
+    JsonNode post(RegistryOptions registry, String path, Console console) throws IOException {
+        String text = text(console.in());
         try {
-            return registry.post(path, request(text));
+            JsonNode answer = registry.post(path, request(text));
+            if (type.orElseGet(this::typeOfFile) == Type.AVRO) {
+                AvroMeaningRules.ignored(text)
+                        .forEach(warning -> console.err().println("ottla: " + Words.oneLine(warning)));
+            }
+            return answer;
         } catch (CommandFailure failure) {
             if (failure.getCause() instanceof RegistryException refusal
                     && refusal.errorCode() == INVALID_SCHEMA

@@ -2,6 +2,7 @@ package io.ottla.server.cli.topic;
 
 import io.ottla.admin.topic.TopicPurpose;
 import io.ottla.admin.topic.TopicUse;
+import io.ottla.limits.ContractSettings;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Present;
@@ -59,7 +60,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     /**
      * A topic and the settings it has of its own. {@code configs} is null if the caller may not read them. {@code tiered} is empty
-     * unless it is tiered and a node's HTTP port tells of it.
+     * unless it is tiered and a node's HTTP port tells of it. {@code violations} likewise needs a contract and that port.
      */
     record Topic(
             String name,
@@ -72,7 +73,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
             List<TopicUse.Reader> groups,
             boolean groupsComplete,
             @Nullable String purpose,
-            List<TierStatus.PartitionRow> tiered) {}
+            List<TierStatus.PartitionRow> tiered,
+            List<TopicViolations.Violation> violations) {}
 
     /** A partition; offsets are absent while it has no leader. Only a tiered one has a local start. */
     record Partition(
@@ -129,7 +131,28 @@ final class TopicDescribeCommand implements Callable<Integer> {
                 use.groups(),
                 use.groupsComplete(),
                 TopicPurpose.of(topic.name()).orElse(null),
-                tiered ? tierRows(topic.name()) : List.of());
+                tiered ? tierRows(topic.name()) : List.of(),
+                configs == null || configs.keySet().stream().anyMatch(ContractSettings.NAMES::contains)
+                        ? violations(admin, topic.name(), configs != null)
+                        : List.of());
+    }
+
+    /** A producer may lack the right to see the settings. It gets the violations too, and no complaint if they are unknown. */
+    private List<TopicViolations.Violation> violations(Admin admin, String topic, boolean hasContract) {
+        try {
+            return TopicViolations.ask(
+                    port.beside(cluster, "console API")
+                            .orElseThrow(() -> new CommandFailure("name a node's HTTP port with --url URL")),
+                    admin,
+                    topic);
+        } catch (CommandFailure failure) {
+            if (hasContract) {
+                console.err()
+                        .println("The violations of the contract of '" + topic + "' are unknown: "
+                                + failure.getMessage());
+            }
+            return List.of();
+        }
     }
 
     private List<TierStatus.PartitionRow> tierRows(String topic) {
@@ -212,6 +235,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
         if (!topic.tiered().isEmpty()) {
             TierTables.partitions(topic.tiered()).print(out);
         }
+        TopicViolations.print(out, topic.violations());
         if (!topic.groups().isEmpty()) {
             Table groups = new Table("GROUP", "LAG");
             topic.groups().forEach(reader -> groups.row(reader.group(), Words.orDash(reader.lag())));

@@ -7,6 +7,7 @@ const CAUSES = {
   no_schema: 'No schema',
   unknown_schema: 'Unknown schema',
   wrong_subject: 'Wrong subject',
+  old_version: 'Old version',
   content: 'Wrong content',
   uncheckable: 'Cannot be checked',
   undecided: 'Undecided batches',

@@ -1,4 +1,4 @@
-package io.ottla.records.codec;
+package io.ottla.schemas;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -8,18 +8,33 @@ import java.util.regex.PatternSyntaxException;
  * A regular expression in Java's syntax whose backtracking is counted. The text counts each character that is read. A match can also
  * backtrack without reading, so every choice in the pattern is followed by an empty look-ahead, which asks the text for its length.
  */
-final class CountedPattern {
+public final class CountedPattern {
     private static final String ASKS_LENGTH = "(?=)";
     private static final Pattern TOKEN = Pattern.compile(
             "\\\\Q.*?(?:\\\\E|\\z)|\\\\[pPxNb]\\{[^}]*+}|\\\\c?.|\\(\\?|(?<open>\\[\\^?+]?+)"
                     + "|(?<choice>\\||(?:[?*+]|\\{\\d++(?:,\\d*+)?+})[?+]?+)|.",
             Pattern.DOTALL);
 
+    private static final Pattern LEAST_REPETITIONS = Pattern.compile("(?<!\\\\u)\\{0*(\\d{1,10})");
+    private static final int REPETITIONS_PER_STEP = 16;
+
     private final Pattern pattern;
+    private final long repetitions;
 
     /** Throws {@link PatternSyntaxException} for the expression as it was given. */
-    CountedPattern(String regex) {
+    public CountedPattern(String regex) {
         pattern = withCountedChoices(Pattern.compile(regex));
+        repetitions = mostRepetitions(regex);
+    }
+
+    /** The most repetitions that one quantifier demands. An engine makes those of an empty group without a look at the text. */
+    public static long mostRepetitions(String regex) {
+        return LEAST_REPETITIONS
+                .matcher(regex)
+                .results()
+                .mapToLong(least -> Long.parseLong(least.group(1)))
+                .max()
+                .orElse(0);
     }
 
     /** The flag {@code x} allows white space within a quantifier, so that its end is not found. Such a pattern stays as it is. */
@@ -44,23 +59,24 @@ final class CountedPattern {
     }
 
     /** Whether a part of the text matches. */
-    boolean isIn(String text, Steps steps) {
-        return pattern.matcher(new CountedText(text, steps))
-                .useTransparentBounds(true)
-                .find();
+    public boolean isIn(String text, Steps steps) {
+        return matcher(text, steps).find();
     }
 
     /** Whether the whole text matches. */
-    boolean isAllOf(String text, Steps steps) {
-        return pattern.matcher(new CountedText(text, steps))
-                .useTransparentBounds(true)
-                .matches();
+    public boolean isAllOf(String text, Steps steps) {
+        return matcher(text, steps).matches();
     }
 
-    private record CountedText(String text, Steps steps) implements CharSequence {
+    private Matcher matcher(String text, Steps steps) {
+        return pattern.matcher(new CountedText(text, steps, 1 + repetitions / REPETITIONS_PER_STEP))
+                .useTransparentBounds(true);
+    }
+
+    private record CountedText(String text, Steps steps, long stepsOfChoice) implements CharSequence {
         @Override
         public int length() {
-            steps.take(1);
+            steps.take(stepsOfChoice);
             return text.length();
         }
 

@@ -1,7 +1,7 @@
-package io.ottla.records.codec;
+package io.ottla.schemas;
 
 /** Ends the check of one value whose schema asks for too much work (safety rule X1). One thread. */
-final class Steps {
+public final class Steps {
     /** Less than a second's work. */
     private static final long FOR_ANY_VALUE = 50_000_000;
 
@@ -14,23 +14,23 @@ final class Steps {
     private long taken;
 
     /** The steps for a value of so many bytes. */
-    Steps(int bytes) {
+    public Steps(int bytes) {
         this(bytes, false);
     }
 
-    /** The same, or few of them. */
-    Steps(int bytes, boolean brief) {
+    /** With {@code brief}, the steps of a first try, which others wait for. */
+    public Steps(int bytes, boolean brief) {
         this(bytes, brief, "simplify the schema's patterns, or its nested allOf, anyOf and oneOf");
     }
 
-    /** The same with another end of the refusal. */
-    Steps(int bytes, boolean brief, String remedy) {
+    /** {@code remedy} ends the refusal. */
+    public Steps(int bytes, boolean brief, String remedy) {
         this.remedy = remedy;
         most = brief ? BRIEF_FOR_ANY_VALUE + BRIEF_FOR_EACH_BYTE * bytes : FOR_ANY_VALUE + FOR_EACH_BYTE * bytes;
     }
 
     /** Counts work, of which a step is about the reading of one character. Throws {@link UnfitData} beyond the limit. */
-    void take(int steps) {
+    public void take(long steps) {
         taken += steps;
         if (taken > most) {
             throw new UnfitData("the check takes more than " + most + " steps; " + remedy);

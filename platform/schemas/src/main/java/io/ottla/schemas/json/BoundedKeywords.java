@@ -1,4 +1,4 @@
-package io.ottla.records.codec;
+package io.ottla.schemas.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
