@@ -50,7 +50,7 @@ public final class SchemaRegistry implements AutoCloseable {
 
     private final RegistrySettings settings;
     private final Registration registration;
-    private final Lanes subjects = new Lanes();
+    private final SubjectLanes subjects = new SubjectLanes();
     private final Turns examinations = new Turns(2);
     private final AtomicBoolean inheritanceChecked = new AtomicBoolean();
     private final Function<String, Optional<String>> writeRefusal;

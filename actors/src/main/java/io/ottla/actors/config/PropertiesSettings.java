@@ -2,12 +2,10 @@ package io.ottla.actors.config;
 
 import io.ottla.text.TextFiles;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Properties;
 
 /** Reads files as Kafka reads {@code server.properties}. */
 public final class PropertiesSettings {
@@ -20,20 +18,15 @@ public final class PropertiesSettings {
      * @throws SettingsException if it is not written as Java properties are
      */
     public static Map<String, String> read(Path file) {
-        Properties properties = new Properties();
+        Map<String, String> settings = new HashMap<>();
         try {
-            properties.load(new StringReader(TextFiles.read(file)));
+            TextFiles.readProperties(file)
+                    .forEach((name, value) -> settings.put(name.replaceAll("^\\h+|\\h+$", ""), value.trim()));
         } catch (IOException broken) {
             throw new UncheckedIOException("cannot read the settings in " + file, broken);
         } catch (IllegalArgumentException malformed) {
             throw SettingsException.inFile(file, malformed);
         }
-        Map<String, String> settings = new HashMap<>();
-        properties
-                .stringPropertyNames()
-                .forEach(name -> settings.put(
-                        name.replaceAll("^\\h+|\\h+$", ""),
-                        properties.getProperty(name).trim()));
         return settings;
     }
 }

@@ -5,11 +5,13 @@ import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -162,11 +164,15 @@ final class ProviderReferences {
         return new SettingsException(List.of(problem));
     }
 
-    /** Kafka's file provider, with the encodings that all other files may have. */
+    /** Kafka's file provider, with the encodings that all other properties files may have. */
     private static final class DecodingFileProvider extends FileConfigProvider {
         @Override
         protected Reader reader(Path path) throws IOException {
-            return new StringReader(TextFiles.read(path));
+            Properties properties = new Properties();
+            properties.putAll(TextFiles.readProperties(path));
+            StringWriter text = new StringWriter();
+            properties.store(text, null);
+            return new StringReader(text.toString());
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.connect.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.http.javadsl.model.AttributeKeys;
 import akka.http.javadsl.model.HttpRequest;
@@ -52,10 +53,10 @@ class ConnectApiTest {
     }
 
     @Test
-    void aBodyWithAByteThatIsNotUtf8IsAccepted() {
+    void aBodyWithAByteThatIsNotUtf8IsRefusedByName() {
         ByteString body = ByteString.fromString("{\"name\": \"café\", \"tasks.max\": 1}", StandardCharsets.ISO_8859_1);
 
-        assertThat(Request.config(Request.parse(body))).containsEntry("tasks.max", "1");
+        assertThatThrownBy(() -> Request.parse(body)).hasMessageContaining("is not text in UTF-8");
     }
 
     @Test

@@ -2,9 +2,9 @@ package io.ottla.console.api;
 
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.web.Json;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.RequestText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ record ChangeRequest(JsonNode json) {
     }
 
     static ChangeRequest of(ByteString body) {
-        return new ChangeRequest(Json.parse(body)
+        return new ChangeRequest(RequestText.json(body)
                 .filter(JsonNode::isObject)
                 .orElseThrow(() -> HttpError.of(400, "The body must be a JSON object")));
     }

@@ -79,6 +79,22 @@ class BadHttpTest {
                 .contains("limit of 16 MiB");
     }
 
+    @Test
+    void aBodyInAnotherEncodingIsToldSo() throws Exception {
+        for (String path : List.of(
+                "/subjects/latin/versions", cluster + "/topics", cluster + "/topics/t/records", "/connectors")) {
+            HttpResponse<String> answer = HttpClient.newHttpClient()
+                    .send(
+                            HttpRequest.newBuilder(URI.create(broker.httpUrl() + path))
+                                    .header("Content-Type", "application/json")
+                                    .POST(HttpRequest.BodyPublishers.ofString(
+                                            "{\"name\":\"Köln\"}", StandardCharsets.ISO_8859_1))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString());
+            assertThat(answer.body()).as(path).contains("\"error_code\":400", "UTF-8");
+        }
+    }
+
     /** A megabyte of it would be a gigabyte of text. */
     @Test
     void doesNotInflateWhatIsCompressed() throws Exception {

@@ -1,18 +1,22 @@
 package io.ottla.text;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.PropertyResourceBundle;
 
 /**
- * Reads text files independently of the locale: UTF-8 and UTF-16 with or without a byte order mark, otherwise Latin-1
- * (as Windows-1252). CR LF and CR become LF.
+ * Reads users' text independently of the locale: UTF-8 with or without a byte order mark, and UTF-16 with one. CR LF and CR become LF.
+ * Each method throws an {@link IOException} that names the file if that is unreadable, is no such text, or has over 64 MiB.
  */
 public final class TextFiles {
     private static final int MAX_MIB = 64;
@@ -20,24 +24,34 @@ public final class TextFiles {
 
     private TextFiles() {}
 
-    /**
-     * Returns the text of a file.
-     *
-     * @throws IOException if the file is unreadable, binary or larger than 64 MiB; the message names the file
-     */
+    /** Returns the text of a file. */
     public static String read(Path file) throws IOException {
-        try (InputStream in = open(file)) {
-            return read(in, file.toString());
-        }
+        return decode(readBytes(file), file.toString());
     }
 
     /** Returns the text of a stream and leaves it open. Error messages call the stream {@code name}. */
     public static String read(InputStream in, String name) throws IOException {
+        return decode(readBytes(in, name), name);
+    }
+
+    /** Returns the entries of a properties file. Like any of Java's, it may also be Latin-1. */
+    public static Map<String, String> readProperties(Path file) throws IOException {
+        return properties(readBytes(file), file.toString());
+    }
+
+    /** Returns the bytes of a file whose kind its caller must first tell by its ASCII characters. UTF-16 becomes UTF-8. */
+    public static byte[] readBytes(Path file) throws IOException {
+        try (InputStream in = open(file)) {
+            return readBytes(TextStreams.withoutMark(in), file.toString());
+        }
+    }
+
+    private static byte[] readBytes(InputStream in, String name) throws IOException {
         byte[] bytes = in.readNBytes(MAX_BYTES + 1);
         if (bytes.length > MAX_BYTES) {
             throw new IOException(name + " is larger than " + MAX_MIB + " MiB: check that it is the right file");
         }
-        return decode(bytes, name);
+        return bytes;
     }
 
     /** Opens a file or named pipe, and refuses a folder by name. */
@@ -50,42 +64,48 @@ public final class TextFiles {
 
     /** Returns the text that the bytes encode. Error messages call their source {@code name}. */
     public static String decode(byte[] bytes, String name) throws IOException {
-        Optional<Charset> evident = ByteOrderMark.charset(bytes).or(() -> unmarkedUtf16(bytes));
-        Optional<String> decoded = evident.isPresent()
-                ? strictly(bytes, evident.get())
-                : strictly(bytes, StandardCharsets.UTF_8).or(() -> strictly(bytes, Charset.forName("windows-1252")));
-        String text = decoded.filter(all -> all.indexOf('\0') < 0)
-                .orElseThrow(
-                        () -> new IOException(name + " is not text in UTF-8, UTF-16 or Latin-1: save it as UTF-8"));
+        String text;
+        try {
+            text = ByteOrderMark.charset(bytes)
+                    .orElse(UTF_8)
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException otherEncoding) {
+            throw noText(name);
+        }
+        if (text.indexOf('\0') >= 0) {
+            throw noText(name);
+        }
         return text.substring(text.startsWith(ByteOrderMark.TEXT) ? 1 : 0)
                 .replace("\r\n", "\n")
                 .replace('\r', '\n');
     }
 
-    /** Whether the bytes are valid UTF-8. */
-    public static boolean isUtf8(byte[] bytes) {
+    /**
+     * Returns the entries in what {@link #readBytes} has returned.
+     *
+     * @throws IllegalArgumentException for a malformed escape
+     */
+    public static Map<String, String> properties(byte[] bytes, String name) throws IOException {
         for (byte one : bytes) {
-            if (one < 0) {
-                return strictly(bytes, StandardCharsets.UTF_8).isPresent();
+            if (one == 0) {
+                throw noText(name);
             }
         }
-        return true;
+        PropertyResourceBundle bundle = new PropertyResourceBundle(new ByteArrayInputStream(bytes));
+        Map<String, String> entries = new HashMap<>();
+        bundle.keySet().forEach(key -> entries.put(key, bundle.getString(key)));
+        return entries;
     }
 
-    /** Settings and schemas start with an ASCII character, which has one zero byte in UTF-16. */
-    private static Optional<Charset> unmarkedUtf16(byte[] bytes) {
-        if (bytes.length < 2 || (bytes[0] != 0 && bytes[1] != 0)) {
-            return Optional.empty();
-        }
-        return Optional.of(bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
+    /** Whether the bytes are valid UTF-8. */
+    public static boolean isUtf8(byte[] bytes) {
+        String text = new String(bytes, UTF_8);
+        return text.indexOf('\uFFFD') < 0 || Arrays.equals(text.getBytes(UTF_8), bytes);
     }
 
-    private static Optional<String> strictly(byte[] bytes, Charset charset) {
-        try {
-            return Optional.of(
-                    charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-        } catch (CharacterCodingException otherEncoding) {
-            return Optional.empty();
-        }
+    private static IOException noText(String name) {
+        return new IOException(name + " is not text in UTF-8, or in UTF-16 with a byte order mark: save it as UTF-8");
     }
 }

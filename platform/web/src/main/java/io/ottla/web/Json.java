@@ -20,7 +20,6 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -83,30 +82,22 @@ public final class Json {
         }
     }
 
-    /** The document in a request's body, which may have any encoding of a user's file; empty if it is not exactly one. */
+    /** The document in a request's body, which may begin with a byte order mark; empty if it is not exactly one. */
     public static Optional<JsonNode> parse(ByteString body) {
-        byte[] bytes = body.toArrayUnsafe();
-        return parse(bytes).or(() -> TextFiles.isUtf8(bytes) ? Optional.empty() : parseDecoded(bytes));
+        return parse(body.toArrayUnsafe());
     }
 
-    private static Optional<JsonNode> parseDecoded(byte[] bytes) {
-        try {
-            return parse(TextFiles.decode(bytes, "the body").getBytes(StandardCharsets.UTF_8));
-        } catch (IOException binary) {
-            return Optional.empty();
-        }
-    }
-
-    /** The limit on nesting or on a length that a body exceeds, if that is why it was not parsed. */
-    public static Optional<String> exceededLimit(ByteString body) {
+    /** Why a body that may be meant as JSON was not parsed, as the end of a sentence: it has another encoding, or exceeds a limit. */
+    public static Optional<String> obstacle(ByteString body) {
         try (JsonParser in = MAPPER.createParser(body.toArrayUnsafe())) {
             in.nextToken();
             in.skipChildren();
             return Optional.empty();
         } catch (StreamConstraintsException limit) {
-            return Optional.of(limit.getOriginalMessage().replaceFirst(", from `.*`", ""));
+            return Optional.of("exceeds a limit: " + limit.getOriginalMessage().replaceFirst(", from `.*`", ""));
         } catch (IOException malformed) {
-            return Optional.empty();
+            return Optional.of("is not UTF-8")
+                    .filter(_ -> String.valueOf(malformed.getMessage()).contains("Invalid UTF-8"));
         }
     }
 

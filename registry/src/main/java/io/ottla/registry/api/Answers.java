@@ -4,8 +4,8 @@ import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.Turns;
-import io.ottla.registry.Lanes;
 import io.ottla.registry.SchemaRegistry;
+import io.ottla.registry.SubjectLanes;
 import io.ottla.registry.state.Decision;
 import io.ottla.registry.state.Registration;
 import io.ottla.registry.state.RegistryImage;
@@ -37,7 +37,7 @@ final class Answers {
 
     private final SchemaRegistry registry;
     private final Turns turns = new Turns(CALLS_PER_USER);
-    private final Lanes subjects = new Lanes();
+    private final SubjectLanes subjects = new SubjectLanes();
 
     Answers(SchemaRegistry registry) {
         this.registry = registry;

@@ -7,6 +7,7 @@ import io.ottla.server.lifecycle.StartFailure;
 import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -48,7 +49,7 @@ public final class SettingsFile {
         if (name.endsWith(".conf")) {
             try {
                 return HoconSettings.read(file);
-            } catch (SettingsException malformed) {
+            } catch (SettingsException | UncheckedIOException malformed) {
                 if (!Files.isRegularFile(file) || hasHoconSyntax(file)) {
                     throw malformed;
                 }
@@ -61,6 +62,7 @@ public final class SettingsFile {
     }
 
     private static boolean hasHoconSyntax(Path file) throws IOException {
-        return HOCON_SYNTAX.matcher(TextFiles.read(file).replace("\\\n", "")).find();
+        String ascii = new String(TextFiles.readBytes(file), StandardCharsets.ISO_8859_1).replaceAll("\r\n?", "\n");
+        return HOCON_SYNTAX.matcher(ascii.replace("\\\n", "")).find();
     }
 }

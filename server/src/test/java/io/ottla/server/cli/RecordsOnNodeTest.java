@@ -506,10 +506,9 @@ class RecordsOnNodeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "windows-1252"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
     void readsFilesAndBodiesAsWindowsSavesThem(String encoding) throws Exception {
-        Function<String, byte[]> saved = text ->
-                ((encoding.startsWith("UTF") ? "\uFEFF" : "") + text + "\r\n").getBytes(Charset.forName(encoding));
+        Function<String, byte[]> saved = text -> ("\uFEFF" + text + "\r\n").getBytes(Charset.forName(encoding));
         run(0, "topic create " + encoding);
         String cluster = "/v3/clusters/"
                 + Json.first(send("/v3/clusters", null).body())

@@ -16,7 +16,8 @@ class SettingsFileTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({"server.properties,UTF-16", "SERVER.PROPERTIES,UTF-8", "kafka.conf,ISO-8859-1", "broker,UTF-16LE"})
+    @CsvSource({"server.properties,UTF-16", "SERVER.PROPERTIES,UTF-8", "kafka.conf,ISO-8859-1", "broker,x-UTF-16LE-BOM"
+    })
     void readsPropertiesOfAnyNameAndEncoding(String name, String charset) throws IOException {
         Path file = Files.write(
                 folder.resolve(name), "broker.rack=Zürich\r\nlisteners=PLAINTEXT://:9092\r\n".getBytes(charset));

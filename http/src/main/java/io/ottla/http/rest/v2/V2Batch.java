@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.http.rest.format.DataFormat;
 import io.ottla.http.rest.format.ProducedJson;
 import io.ottla.http.rest.format.SchemaFormats;
-import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.RequestText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,13 +45,7 @@ record V2Batch(
             String format,
             ByteString bytes,
             SchemaFormats schemas) {
-        Optional<JsonNode> parsed = ProducedJson.batch(bytes, format);
-        if (parsed.isEmpty()) {
-            Json.exceededLimit(bytes).ifPresent(limit -> {
-                throw HttpError.of(400, "The request exceeds a limit: " + limit);
-            });
-        }
-        JsonNode body = V2Body.object(parsed, FIELDS);
+        JsonNode body = V2Body.object(ProducedJson.batch(bytes, format).or(() -> RequestText.json(bytes)), FIELDS);
         partition.ifPresent(id -> requirePartition(id, partitions));
         Set<String> fields = partition.isPresent() ? Set.of("key", "value") : Set.of("key", "value", "partition");
         Side keys = new Side(topic, true, format, body, schemas);

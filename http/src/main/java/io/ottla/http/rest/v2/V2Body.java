@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.http.rest.format.Scalars;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.RequestText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +19,10 @@ final class V2Body {
 
     /** The object in these bytes, with no fields but these. */
     static JsonNode object(ByteString bytes, Set<String> fields) {
-        return object(Json.parse(bytes), fields);
+        return object(RequestText.json(bytes), fields);
     }
 
-    /** The same for what was parsed. */
+    /** The object that was parsed, if it has only these fields. */
     static JsonNode object(Optional<JsonNode> parsed, Set<String> fields) {
         JsonNode node = parsed.orElseThrow(() -> HttpError.of(400, "Malformed JSON"));
         if (!node.isObject()) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.http.rest.member.ShareMember.Place;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.RequestText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +25,7 @@ final class AcknowledgementRequest {
     static Map<Place, AcknowledgeType> parse(ByteString bytes) {
         JsonNode body = bytes.isEmpty()
                 ? Json.object()
-                : Json.parse(bytes)
+                : RequestText.json(bytes)
                         .filter(JsonNode::isObject)
                         .orElseThrow(() -> HttpError.of(400, "The request body is not a JSON object"));
         Map<Place, AcknowledgeType> types = new LinkedHashMap<>();

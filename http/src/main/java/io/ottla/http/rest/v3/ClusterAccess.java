@@ -12,6 +12,7 @@ import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Handler;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.RequestText;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -83,7 +84,7 @@ final class ClusterAccess {
                     .thenCompose(bytes -> writer.write(
                             call,
                             links,
-                            Json.parse(bytes)
+                            RequestText.json(bytes)
                                     .orElseThrow(() -> HttpError.of(400, "The request body is not valid JSON"))));
         });
     }

@@ -25,6 +25,7 @@ import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.Handler;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.RequestText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -184,7 +185,7 @@ record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats 
     private static void commit(Call call, MemberConsumer consumer, ByteString bytes) {
         JsonNode body = bytes.isEmpty()
                 ? Json.object()
-                : Json.parse(bytes).orElseThrow(() -> HttpError.of(400, "The request body is not valid JSON"));
+                : RequestText.json(bytes).orElseThrow(() -> HttpError.of(400, "The request body is not valid JSON"));
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (JsonNode entry : Fields.list(body, "offsets")) {
             offsets.put(

@@ -90,8 +90,8 @@ final class ProduceFlow {
     private CompletionStage<ByteString> produce(String clusterId, String topic, int partitions, ByteString json) {
         Optional<JsonNode> request = ProducedJson.record(json);
         if (request.isEmpty()) {
-            return CompletableFuture.completedFuture(line(Json.exceededLimit(json)
-                    .map(limit -> HttpError.of(400, "The record exceeds a limit: " + limit))
+            return CompletableFuture.completedFuture(line(Json.obstacle(json)
+                    .map(why -> HttpError.of(400, "The record " + why))
                     .orElseGet(ProduceFlow::notJson)));
         }
         return producer.produce(

@@ -2,14 +2,12 @@ package io.ottla.mirror.flow.settings;
 
 import io.ottla.text.TextFiles;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -22,14 +20,12 @@ public final class MirrorFile {
 
     /** Reads a file. Throws a {@link ConfigException} if it cannot be read. */
     public static Map<String, String> read(Path file) {
-        Properties properties = new Properties();
         try {
-            properties.load(new StringReader(TextFiles.read(file)));
+            return TextFiles.readProperties(file);
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigException(
                     "cannot read " + file + " (" + e.getClass().getSimpleName() + "): name a properties file");
         }
-        return Utils.propsToStringMap(properties);
     }
 
     /** Applies {@code config.providers}. */

@@ -26,7 +26,7 @@ class CredentialFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void readsUsersAsWindowsEditorsWriteThem(String charset, @TempDir Path folder) throws IOException {
-        for (String mark : List.of("", "\uFEFF")) {
+        for (String mark : charset.equals("UTF-8") ? List.of("", "\uFEFF") : List.of("\uFEFF")) {
             Path file = Files.writeString(
                     folder.resolve("users"), mark + "alice: s\u00fc\u00df\r\nbob: b\r\n", Charset.forName(charset));
             assertThat(Secrets.of(file).holds("alice", "s\u00fc\u00df")).isTrue();

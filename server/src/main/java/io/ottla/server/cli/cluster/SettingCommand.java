@@ -14,13 +14,11 @@ import io.ottla.server.cli.output.Table;
 import io.ottla.server.cli.output.Words;
 import io.ottla.text.TextFiles;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
@@ -124,9 +122,7 @@ public final class SettingCommand extends CommandGroup {
             throws IOException {
         Map<String, String> values = new LinkedHashMap<>();
         if (file != null) {
-            Properties properties = new Properties();
-            properties.load(new StringReader(TextFiles.read(file)));
-            properties.forEach((name, value) -> values.put(name.toString(), value.toString()));
+            values.putAll(TextFiles.readProperties(file));
         }
         values.putAll(KeyValues.parseAll("setting set", pairs == null ? List.of() : pairs));
         if (values.isEmpty()) {

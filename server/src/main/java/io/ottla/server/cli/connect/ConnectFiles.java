@@ -7,10 +7,9 @@ import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.text.TextFiles;
 import io.ottla.web.Json;
 import java.io.IOException;
-import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,16 +34,15 @@ public final class ConnectFiles {
 
     public static JsonNode read(Path file) {
         try {
-            String text = TextFiles.read(file);
-            Matcher comments = LEADING_COMMENTS.matcher(text);
-            int start = comments.lookingAt() ? comments.end() : 0;
-            if (text.startsWith("{", start)) {
-                // The line ends stay, so that a mistake has its line number.
-                return Json.first(text.substring(0, start).replaceAll("[^\n]", "") + text.substring(start));
+            byte[] bytes = TextFiles.readBytes(file);
+            String ascii = new String(bytes, StandardCharsets.ISO_8859_1).replace('\r', '\n');
+            if (!ascii.startsWith("{", afterComments(ascii))) {
+                return Json.mapper().valueToTree(TextFiles.properties(bytes, file.toString()));
             }
-            Properties properties = new Properties();
-            properties.load(new StringReader(text));
-            return Json.mapper().valueToTree(properties);
+            String text = TextFiles.decode(bytes, file.toString());
+            int start = afterComments(text);
+            // The line ends stay, so that a mistake has its line number.
+            return Json.first(text.substring(0, start).replaceAll("[^\n]", "") + text.substring(start));
         } catch (JsonProcessingException e) {
             String line =
                     e.getLocation() == null ? "" : " at line " + e.getLocation().getLineNr();
@@ -52,5 +50,10 @@ public final class ConnectFiles {
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailure("cannot read " + file + ": " + FailureMessages.of(e), e);
         }
+    }
+
+    private static int afterComments(String text) {
+        Matcher comments = LEADING_COMMENTS.matcher(text);
+        return comments.lookingAt() ? comments.end() : 0;
     }
 }

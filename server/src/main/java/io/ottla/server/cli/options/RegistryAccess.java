@@ -5,14 +5,12 @@ import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.text.TextFiles;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import org.apache.kafka.common.config.ConfigException;
 
 /** Reads the file of {@code --registry-config}, which has the settings of serializers. */
@@ -68,20 +66,20 @@ public final class RegistryAccess {
 
     /** The settings without the prefix that sets them apart from those of a client's own connection. */
     private static Map<String, String> read(Path file) {
-        Properties properties = new Properties();
+        Map<String, String> properties;
         try {
-            properties.load(new StringReader(TextFiles.read(file)));
+            properties = TextFiles.readProperties(file);
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailure("cannot read --registry-config " + file + ": " + FailureMessages.of(e), e);
         }
         Map<String, String> settings = new HashMap<>();
-        for (String name : properties.stringPropertyNames()) {
+        for (String name : properties.keySet()) {
             String plain = name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
             if (!plain.equals(USER) && !plain.equals(TOKEN) && !plain.startsWith(SSL)) {
                 throw new CommandFailure("--registry-config " + file + ": unknown setting " + name + "; known are "
                         + USER + ", " + TOKEN + " and " + PREFIX + SSL + "*");
             }
-            settings.put(plain, properties.getProperty(name).strip());
+            settings.put(plain, properties.getOrDefault(name, "").strip());
         }
         return settings;
     }

@@ -158,7 +158,7 @@ final class EncodingOptions {
         }
     }
 
-    /** A line that is read for its meaning may be Latin-1, as a file may. */
+    /** A line that is read for its meaning must be text. */
     static String text(byte[] typed) {
         try {
             return TextFiles.decode(typed, "the text");

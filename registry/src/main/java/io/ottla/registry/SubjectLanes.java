@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Runs the work of one key in order, and that of different keys side by side. Its users bound what waits. Thread-safe. */
-public final class Lanes {
+public final class SubjectLanes {
     /** What ends when the last work of each busy key has ended. */
     private final Map<Object, CompletableFuture<?>> ends = new ConcurrentHashMap<>();
 
