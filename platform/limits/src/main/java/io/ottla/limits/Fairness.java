@@ -12,9 +12,4 @@ public record Fairness(long limit, long reserve, int freeForEach) {
     public boolean admits(long total, long own, long more) {
         return total + more <= limit || own + more <= (limit + reserve - total) / freeForEach;
     }
-
-    /** The rule for users who get only this part of the reserve. */
-    Fairness withReserve(double part) {
-        return new Fairness(limit, (long) (reserve * part), freeForEach);
-    }
 }

@@ -9,22 +9,22 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one account of a heap (safety rule P2). It counts the held {@linkplain HeapShare shares} by {@link Holder}, and divides the heap
- * among them by one rule of {@link Fairness}. Work and caches get what they leave. Thread-safe.
+ * The one account of a heap (safety rule P2). It counts the held {@linkplain HeapShare shares} by {@link Holder}, and {@link Admission}
+ * decides who gets more. Work and caches get what the held shares leave. Thread-safe.
  *
  * <pre>
  *   7/16 of the heap is held   logs begin to forget idle producers
  *   1/2                        the node warns
- *   5/8                        the heap is short: only holders of little get new things
- *   3/4                        the heap is full: nobody gets new things
- *   13/16                      the heap is overrun: shards are unloaded, and followers forget active producers
+ *   5/8                        only small holders get new things
+ *   11/16                      only the things of small holders grow
+ *   3/4                        nobody gets new things, and only small shards load
+ *   13/16                      shards are unloaded, and followers forget active producers
  *   7/8, work included         work gets less than its fractions
  * </pre>
- *
- * <p>The serial collector keeps a third of the heap for young objects, so holding much more than 5/8 makes it pause all the time.
  */
 public final class HeapAccount {
     /** All nodes of a process have one heap, so they have one account. */
@@ -35,7 +35,6 @@ public final class HeapAccount {
     public static final String REMEDY = "Delete what is unused, or raise the heap in OTTLA_HEAP_OPTS.";
 
     private static final long NODE_BYTES = 24 << 20;
-    private static final int FREE_FOR_EACH = 8;
 
     /** With so many holders, further prefixes count as one. Random names would otherwise have a holder each. */
     private static final int MAX_HOLDERS = 2_048;
@@ -44,9 +43,7 @@ public final class HeapAccount {
 
     private final long heapBytes;
     private final long sixteenth;
-    private final Fairness newThings;
-    private final Fairness existingThings;
-    private final Fairness storedThings;
+    private final Admission admission;
     private final Map<Holder, Balance> holdings = new ConcurrentHashMap<>();
     private final Map<HeapShare, AtomicLong> byShare = new EnumMap<>(HeapShare.class);
     private final Map<Tally, Consumer<Tally>> recounts = new ConcurrentHashMap<>();
@@ -79,10 +76,8 @@ public final class HeapAccount {
     public HeapAccount(long heapBytes) {
         this.heapBytes = heapBytes;
         this.sixteenth = heapBytes / 16;
-        this.newThings = new Fairness(10 * sixteenth, 2 * sixteenth, FREE_FOR_EACH);
-        this.existingThings = new Fairness(11 * sixteenth, 2 * sixteenth, FREE_FOR_EACH);
-        this.storedThings = new Fairness(12 * sixteenth, sixteenth, FREE_FOR_EACH);
-        this.work = new WorkMeters(() -> 14 * sixteenth - present(), () -> newThings.limit() - present());
+        this.admission = new Admission(heapBytes);
+        this.work = new WorkMeters(() -> 14 * sixteenth - present(), () -> limit() - present());
         for (HeapShare share : HeapShare.values()) {
             byShare.put(share, new AtomicLong(share == HeapShare.NODE ? NODE_BYTES : 0));
         }
@@ -127,57 +122,37 @@ public final class HeapAccount {
 
     /** Whether anybody may take this much. */
     public boolean hasRoom(long bytes) {
-        return held() + bytes <= newThings.limit();
+        return held() + bytes <= limit();
     }
 
     /** Whether the holder may get a new thing of this size. What adds nothing always passes. */
     public boolean admits(Holder holder, long bytes) {
-        return admits(newThings, holder, bytes);
+        return admits(Admission.Kind.NEW, holder, bytes);
     }
 
     /** Whether a thing that exists may grow, as when a member joins its group. That is refused later than a new thing. */
     public boolean admitsGrowth(Holder holder, long bytes) {
-        return admits(existingThings, holder, bytes);
+        return admits(Admission.Kind.GROWTH, holder, bytes);
     }
 
-    private boolean admits(Fairness rule, Holder holder, long bytes) {
-        return bytes <= 0
-                || held() + bytes <= rule.limit()
-                || isNearlyEmpty(holder.share(), bytes)
-                || admitsToReserve(rule.withReserve(partOfReserve(holder)), bytesOf(holder), bytes)
+    private boolean admits(Admission.Kind kind, Holder holder, long bytes) {
+        // Appends call this, so the usual case builds no request.
+        return held() + bytes <= admission.limit(kind)
+                || admission.admits(
+                        kind,
+                        new Admission.Request(
+                                holder,
+                                bytes,
+                                held(),
+                                counter(holder.share()).get(),
+                                bytesOf(holder),
+                                this::presentHoldings))
                 || refuse("more " + holder);
-    }
-
-    /** Half of the reserve is open to whoever holds far less than the largest holder. */
-    private boolean admitsToReserve(Fairness rule, long own, long more) {
-        return rule.admits(held(), own, more)
-                || (held() + more <= rule.limit() + rule.reserve() / 2
-                        && holdings.values().stream()
-                                .anyMatch(other -> other.holder().share() != HeapShare.FAILOVER
-                                        && other.get() / FREE_FOR_EACH >= own + more));
-    }
-
-    /** Each share has a little room whatever the others hold. Deleting a schema needs a producer and a transaction. */
-    private boolean isNearlyEmpty(HeapShare share, long more) {
-        return counter(share).get() + more <= sixteenth / 8;
-    }
-
-    /** A user can invent prefixes and topics. So those in a large share get only a part of the reserve, and similar ones that hold much get less. */
-    private double partOfReserve(Holder holder) {
-        long much = 3 * sixteenth;
-        if (!holder.isChosen() || counter(holder.share()).get() < much) {
-            return 1;
-        }
-        long ofSimilar = holdings.values().stream()
-                .filter(balance -> balance.holder().resembles(holder))
-                .mapToLong(Balance::get)
-                .sum();
-        return ofSimilar < much ? 0.75 : 0.25;
     }
 
     /** Whether the node may go on loading something that it has stored, of which it has counted this much so far. */
     public boolean admitsLoad(HeapShare share, String what, long loadedBytes) {
-        return isNearlyEmpty(share, 0) || storedThings.admits(present(), loadedBytes, 0) || refuse("to load " + what);
+        return admission.admitsLoad(present(), counter(share).get(), loadedBytes) || refuse("to load " + what);
     }
 
     private boolean refuse(String what) {
@@ -211,7 +186,7 @@ public final class HeapAccount {
 
     /** What the held shares may have before the first refusal. */
     public long limit() {
-        return newThings.limit();
+        return admission.limit(Admission.Kind.NEW);
     }
 
     /** From 0 while nothing has to give way, to 1 when everything idle has to, and the node warns. */
@@ -231,7 +206,7 @@ public final class HeapAccount {
 
     /** Whether the node holds more than it would load. */
     public boolean isOverrun() {
-        return present() > storedThings.limit() + storedThings.reserve();
+        return present() > admission.end(Admission.Kind.LOAD);
     }
 
     /** What a share has now. */
@@ -248,12 +223,16 @@ public final class HeapAccount {
 
     /** The users, prefixes and topics that hold most. */
     public List<Holding> largest(int count) {
-        return holdings.values().stream()
-                .map(balance -> new Holding(balance.holder(), balance.get()))
-                .filter(holding -> holding.holder().share() != HeapShare.FAILOVER)
+        return presentHoldings()
                 .sorted(Comparator.comparingLong(Holding::bytes).reversed())
                 .limit(count)
                 .toList();
+    }
+
+    private Stream<Holding> presentHoldings() {
+        return holdings.values().stream()
+                .map(balance -> new Holding(balance.holder(), balance.get()))
+                .filter(holding -> holding.holder().share() != HeapShare.FAILOVER);
     }
 
     /** What the account has refused last, if that was within a minute. */
