@@ -131,10 +131,16 @@ public final class SchemaRegistry implements AutoCloseable {
 
     /** Like {@link #read}, for a question that parses or compares schemas. Such questions about one subject wait only for each other. */
     public <T> CompletionStage<Outcome<T>> examine(SubjectName subject, Function<RegistryImage, T> question) {
-        return subjects.run(subject, () -> examineInLane(subject, question));
+        long deadlineNanos = System.nanoTime() + settings.timeout().toNanos();
+        return subjects.run(subject, () -> examineInLane(subject, question, deadlineNanos));
     }
 
-    private <T> CompletionStage<Outcome<T>> examineInLane(SubjectName subject, Function<RegistryImage, T> question) {
+    /** During an outage, each request of a lane would else wait for its own time-out after those before it. */
+    private <T> CompletionStage<Outcome<T>> examineInLane(
+            SubjectName subject, Function<RegistryImage, T> question, long deadlineNanos) {
+        if (System.nanoTime() - deadlineNanos > 0) {
+            throw new RegistryUnavailable("Other requests for subject " + subject + " have taken all the time; retry");
+        }
         return begun().upToDate()
                 .thenCompose(image ->
                         examinations.hold(subject.qualified(), ForkJoinPool.commonPool(), () -> ask(question, image)));
@@ -156,19 +162,13 @@ public final class SchemaRegistry implements AutoCloseable {
 
     private CompletionStage<Outcome<SchemaVersion>> registerInLane(
             String principal, SubjectName subject, Function<RegistryImage, Checked> check, long deadlineNanos) {
-        return examineInLane(subject, check)
+        return examineInLane(subject, check, deadlineNanos)
                 .thenCompose(outcome -> outcome.then(checked -> switch (checked) {
                     case Checked.Existing(SchemaVersion version) -> Outcome.done(version);
                     case Checked.New added ->
                         write(principal, image -> Decision.ofOptional(added.place(image)))
                                 .thenCompose(written -> written.then(placed -> placed.map(Outcome::done)
-                                        .orElseGet(() -> {
-                                            if (System.nanoTime() - deadlineNanos > 0) {
-                                                throw new RegistryUnavailable(
-                                                        "The subject changes faster than the schema can be checked; retry the request");
-                                            }
-                                            return registerInLane(principal, subject, check, deadlineNanos);
-                                        })));
+                                        .orElseGet(() -> registerInLane(principal, subject, check, deadlineNanos))));
                 }));
     }
 

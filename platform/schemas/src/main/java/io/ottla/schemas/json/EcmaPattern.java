@@ -12,8 +12,10 @@ import org.mozilla.javascript.Context;
 import org.mozilla.javascript.ContextFactory;
 import org.mozilla.javascript.EcmaError;
 import org.mozilla.javascript.EvaluatorException;
+import org.mozilla.javascript.ScriptRuntime;
 import org.mozilla.javascript.Scriptable;
 import org.mozilla.javascript.ScriptableObject;
+import org.mozilla.javascript.regexp.RegExpImpl;
 
 /**
  * A regular expression of ECMA-262, matched by Rhino's engine within bounds on steps and memory (safety rule X1). No script runs.
@@ -25,7 +27,8 @@ import org.mozilla.javascript.ScriptableObject;
 final class EcmaPattern {
     private static final ContextFactory ENGINE = new ContextFactory();
     private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
-    private static final Scriptable GLOBALS = ENGINE.call(context -> context.initSafeStandardObjects(null, true));
+    private static final Scriptable GLOBALS =
+            ENGINE.call(context -> withRegExp(context).initSafeStandardObjects(null, true));
     private static final Pattern BACK_REFERENCE = Pattern.compile("\\\\[1-9k]");
 
     /** What the engine counts for one instruction. */
@@ -65,8 +68,14 @@ final class EcmaPattern {
         }
     }
 
+    /** Rhino would look for the engine through the thread's class loader, which in Connect is a plugin's. */
+    private static Context withRegExp(Context context) {
+        ScriptRuntime.setRegExpProxy(context, new RegExpImpl());
+        return context;
+    }
+
     private Scriptable compile(Context context) {
-        return context.newObject(GLOBALS, "RegExp", new Object[] {source, flags});
+        return withRegExp(context).newObject(GLOBALS, "RegExp", new Object[] {source, flags});
     }
 
     /** Whether a part of the text matches. Throws {@link UnfitData} beyond a bound. */
@@ -110,7 +119,7 @@ final class EcmaPattern {
 
         boolean run() {
             requireRoom((long) BYTES_PER_CHAR * text.length());
-            try (Context context = ENGINE.enterContext(this)) {
+            try (Context context = ENGINE.enterContext(withRegExp(this))) {
                 Scriptable pattern = compiled.get();
                 if (pattern == null) {
                     pattern = compile(context);

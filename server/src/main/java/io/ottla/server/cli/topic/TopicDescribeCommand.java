@@ -6,6 +6,7 @@ import io.ottla.limits.ContractSettings;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Present;
+import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.HttpPortOptions;
 import io.ottla.server.cli.options.JsonService;
@@ -145,7 +146,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
                             .orElseThrow(() -> new CommandFailure("name a node's HTTP port with --url URL")),
                     admin,
                     topic);
-        } catch (CommandFailure failure) {
+        } catch (CommandFailure | UsageError failure) {
             if (hasContract) {
                 console.err()
                         .println("The violations of the contract of '" + topic + "' are unknown: "
