@@ -30,7 +30,7 @@ class FullDiskBesideOlderNodeIT {
      * defaults, the balance is slower than that drop: else it would elect the full replica again and again.
      */
     @ParameterizedTest
-    @EnumSource(names = {"FIRST_RELEASE", "SECOND_RELEASE", "THIRD_RELEASE"})
+    @EnumSource(names = {"PREVIEW", "V0_1_0", "V0_2_0"})
     void nothingIsLostBesideAnOlderNode(Version older) {
         try (SmallDisk disk = SmallDisk.mount(96);
                 ClusterOfProcesses cluster = ClusterOfProcesses.start(

@@ -162,7 +162,7 @@ class BrokerlessIT {
     @Test
     @Tag("long")
     void aClusterOfAnEarlierReleaseAndTheFolderOfAVoterAreRefused() {
-        NodeSettings old = NodeSettings.named("brokerless-old").running(Version.SECOND_RELEASE);
+        NodeSettings old = NodeSettings.named("brokerless-old").running(Version.V0_1_0);
         try (ClusterOfProcesses cluster = ClusterOfProcesses.start(1, old)) {
             NodeSettings joining = NodeSettings.named("brokerless-refused")
                     .with("ottla.roles", "http")

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 /** The build of Ottla that a node runs. */
 public enum Version {
     TODAY("today", 6),
-    FIRST_RELEASE("7cf9837", 1),
-    SECOND_RELEASE("0.1.0", 2),
-    THIRD_RELEASE("0.2.0", 3),
-    FOURTH_RELEASE("0.3.0", 4),
-    FIFTH_RELEASE("0.4.0", 5);
+    PREVIEW("7cf9837", 1),
+    V0_1_0("0.1.0", 2),
+    V0_2_0("0.2.0", 3),
+    V0_3_0("0.3.0", 4),
+    V0_4_0("0.4.0", 5);
 
     private final String label;
     private final int level;

@@ -15,12 +15,12 @@ import java.time.Instant;
 
 /** A node with data of every part that 0.3.0 has, and a durable one after a power failure. */
 final class EveryPartData {
-    private static final String SCRIPT = "fourth-release.sh";
+    private static final String SCRIPT = "release-0.3.0.sh";
     private static final String POWER_FAILURE = "power-failure";
 
     /** It does not look for damage, so it knows of a hole only from the log's note. */
     private static final NodeSettings DURABLE_NODE = QueueData.enable(
-                    ReleaseData.enable(NodeSettings.named("fourth-release-durable")))
+                    ReleaseData.enable(NodeSettings.named("release-0.3.0-durable")))
             .with("ottla.log.check.interval.ms", "0");
 
     private EveryPartData() {}
@@ -106,7 +106,7 @@ final class EveryPartData {
     }
 
     private static NodeSettings settings(Fixture fixture) {
-        NodeSettings node = SecurityData.enable(fixture.node(ReleaseData.enable(NodeSettings.named("fourth-release"))));
+        NodeSettings node = SecurityData.enable(fixture.node(ReleaseData.enable(NodeSettings.named("release-0.3.0"))));
         return TierData.enable(
                 StreamsData.enable(ConnectorData.enable(QueueData.enable(node))), TierData.storeOf(fixture));
     }

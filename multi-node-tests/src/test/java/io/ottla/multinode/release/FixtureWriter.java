@@ -61,14 +61,14 @@ public final class FixtureWriter {
         UserProjectIT.write(fresh(release, work));
         writeEmpty(fresh(release, work));
         switch (release) {
-            case FIRST_RELEASE -> FirstReleaseIT.write(fresh(release, work), fresh(release, work));
-            case SECOND_RELEASE -> SecondReleaseIT.write(fresh(release, work));
-            case THIRD_RELEASE -> ThirdReleaseIT.write(fresh(release, work));
-            case FOURTH_RELEASE -> {
+            case PREVIEW -> PreviewIT.write(fresh(release, work), fresh(release, work));
+            case V0_1_0 -> Release010IT.write(fresh(release, work));
+            case V0_2_0 -> Release020IT.write(fresh(release, work));
+            case V0_3_0 -> {
                 EveryPartData.write(fresh(release, work));
                 EveryPartData.writePowerFailure(fresh(release, work));
             }
-            case FIFTH_RELEASE -> {
+            case V0_4_0 -> {
                 EveryPartData.write(fresh(release, work));
                 EveryPartData.writePowerFailure(fresh(release, work));
                 BackupData.write(fresh(release, work));

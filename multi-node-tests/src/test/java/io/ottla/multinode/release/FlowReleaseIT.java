@@ -46,7 +46,7 @@ class FlowReleaseIT {
                     source.cluster.alias =
                     """.formatted(
                             source.bootstrap(), target.bootstrap()));
-            for (Version version : List.of(Version.SECOND_RELEASE, Version.TODAY, Version.SECOND_RELEASE)) {
+            for (Version version : List.of(Version.V0_1_0, Version.TODAY, Version.V0_1_0)) {
                 PeerProcess flow = peers.startOttla(version, peers.folder("flow"), "mirror", "run", file.toString());
                 // Today's second transaction has only a note until the flow stops.
                 for (int transaction = 0; transaction < 2; transaction++) {

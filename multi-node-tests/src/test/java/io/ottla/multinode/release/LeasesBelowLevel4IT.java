@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeasesBelowLevel4IT {
     @Test
     void aLeaseOfASessionOutlastsIdleConnectionsAndTheRaise(@TempDir Path folder) throws IOException {
-        Fixture atLevel3 = Fixture.unpack(Version.THIRD_RELEASE, Fixture.EMPTY, folder);
+        Fixture atLevel3 = Fixture.unpack(Version.V0_2_0, Fixture.EMPTY, folder);
         NodeSettings settings = NodeSettings.named("LeasesBelowLevel4IT")
                 .with("share.coordinator.state.topic.num.partitions", "1")
                 .with("connections.max.idle.ms", "3000");

@@ -83,9 +83,7 @@ class LibrariesIT {
     }
 
     private static List<String> modules(Version release) {
-        return release == Version.FIRST_RELEASE
-                ? List.of("testkit", "serdes")
-                : List.of("testkit", "serdes", "streams");
+        return release == Version.PREVIEW ? List.of("testkit", "serdes") : List.of("testkit", "serdes", "streams");
     }
 
     private static String file(String module) {

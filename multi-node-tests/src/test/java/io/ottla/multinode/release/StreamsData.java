@@ -95,7 +95,7 @@ record StreamsData(Fixture fixture) {
         click(node);
         assertThat(run("StreamsUser", node, total, false))
                 .isEqualTo("keys %1$d, windows %1$d, sessions %1$d, restored 0, from the beginning 0".formatted(total));
-        if (fixture.release() == Version.SECOND_RELEASE) {
+        if (fixture.release() == Version.V0_1_0) {
             produce(node, "visits", 4);
             assertThat(run("StreamsShapes", node, total, false))
                     .isEqualTo("counts [%d], processed from [visits]".formatted(total));
@@ -131,7 +131,7 @@ record StreamsData(Fixture fixture) {
     }
 
     private boolean isTransactional() {
-        return fixture.release().compareTo(Version.FOURTH_RELEASE) >= 0;
+        return fixture.release().compareTo(Version.V0_3_0) >= 0;
     }
 
     private Path classes() {
@@ -141,7 +141,7 @@ record StreamsData(Fixture fixture) {
     private String run(String program, OttlaProcess node, int total, boolean crash) {
         return Programs.run(
                 classes() + File.pathSeparator + classPath(node.settings().version()),
-                "-Dgroup.protocol=" + (fixture.release() == Version.SECOND_RELEASE ? "classic" : "streams"),
+                "-Dgroup.protocol=" + (fixture.release() == Version.V0_1_0 ? "classic" : "streams"),
                 "-Dtransactional=" + isTransactional(),
                 "-Dcrash=" + crash,
                 program,

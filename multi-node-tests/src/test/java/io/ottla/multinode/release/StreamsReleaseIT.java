@@ -46,19 +46,19 @@ class StreamsReleaseIT {
             folder = peers.folder("application");
             JavaClients.createTopic(bootstrap, "clicks", 6, Map.of());
             JavaClients.createTopic(bootstrap, "counts", 1, Map.of());
-            Programs.compile(PROGRAM, StreamsData.classPath(Version.FIFTH_RELEASE), folder);
+            Programs.compile(PROGRAM, StreamsData.classPath(Version.V0_4_0), folder);
 
             // The first static member leads through all its restarts.
             deploy("a", Version.TODAY, false);
             awaitTasks(6);
-            deploy("b", Version.FIFTH_RELEASE, false);
-            deploy("c", Version.FIFTH_RELEASE, false);
+            deploy("b", Version.V0_4_0, false);
+            deploy("c", Version.V0_4_0, false);
             awaitTasks(2, 2, 2);
             deploy("a", Version.TODAY, true);
             awaitTasks(0, 3, 3);
             deploy("b", Version.TODAY, true);
             awaitTasks(6, 6, 0);
-            deploy("a", Version.FIFTH_RELEASE, false);
+            deploy("a", Version.V0_4_0, false);
             awaitTasks(3, 0, 3);
             deploy("b", Version.TODAY, false);
             awaitTasks(2, 2, 2);

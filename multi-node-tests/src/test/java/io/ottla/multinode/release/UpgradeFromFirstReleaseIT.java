@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 class UpgradeFromFirstReleaseIT {
     @Test
     void recordsAndSchemasGoOn() {
-        try (ClusterOfProcesses cluster = ClusterOfProcesses.start(3, Upgrade.settings(Version.FIRST_RELEASE))) {
+        try (ClusterOfProcesses cluster = ClusterOfProcesses.start(3, Upgrade.settings(Version.PREVIEW))) {
             ReleaseData data = ReleaseData.write(cluster.node(1), 3);
             try (Workload workload = Upgrade.load(cluster)) {
-                Upgrade upgrade = new Upgrade(cluster, workload, Version.FIRST_RELEASE, node -> {});
+                Upgrade upgrade = new Upgrade(cluster, workload, Version.PREVIEW, node -> {});
                 upgrade.rollForthBackAndForth();
                 upgrade.raiseLevelByLevel();
                 workload.finish();

@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 class UpgradeFromSecondReleaseIT {
     @Test
     void usersAndLinksGoOn() throws IOException {
-        NodeSettings old = Upgrade.settings(Version.SECOND_RELEASE);
+        NodeSettings old = Upgrade.settings(Version.V0_1_0);
         try (OttlaProcess source = OttlaProcess.start(old.renamed("upgrade-source"));
                 ClusterOfProcesses cluster = ClusterOfProcesses.start(3, SecurityData.enable(old))) {
             ReleaseData data = ReleaseData.write(cluster.node(1), 3);
             SecurityData.write(cluster.node(1));
             LinkData link = LinkData.write(cluster.node(1), source.bootstrap());
             try (Workload workload = Upgrade.load(cluster)) {
-                Upgrade upgrade = new Upgrade(cluster, workload, Version.SECOND_RELEASE, node -> {});
+                Upgrade upgrade = new Upgrade(cluster, workload, Version.V0_1_0, node -> {});
                 upgrade.rollForthBackAndForth();
                 upgrade.raiseLevelByLevel();
                 upgrade.assertTheReleaseIsRefused(3);

@@ -13,6 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 class UpgradeFromThirdReleaseIT {
     @Test
     void everyPartGoesOn(@TempDir Path store) throws IOException {
-        Upgrade.withEveryPart(Version.THIRD_RELEASE, store);
+        Upgrade.withEveryPart(Version.V0_2_0, store);
     }
 }

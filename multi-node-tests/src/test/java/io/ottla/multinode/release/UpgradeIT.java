@@ -13,6 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 class UpgradeIT {
     @Test
     void everyPartGoesOn(@TempDir Path store) throws IOException {
-        Upgrade.withEveryPart(Version.FIFTH_RELEASE, store);
+        Upgrade.withEveryPart(Version.V0_4_0, store);
     }
 }

@@ -62,7 +62,7 @@ class StreamsGroupIT {
 
     @Test
     void anApplicationStaysClassicAcrossTheRaiseOfTheLevel(@TempDir Path folder) {
-        Fixture atLevel2 = Fixture.unpack(Version.SECOND_RELEASE, Fixture.EMPTY, folder);
+        Fixture atLevel2 = Fixture.unpack(Version.V0_1_0, Fixture.EMPTY, folder);
         try (OttlaProcess node = OttlaProcess.start(atLevel2.node(NODE));
                 Admin admin = JavaClients.admin(node.bootstrap())) {
             ExactWordCount count = start(node, true);

@@ -16,9 +16,8 @@ class BudgetTest {
     }
 
     @Test
-    void everyRunChecksBothPromises() throws IOException {
-        String promises =
-                "multinode\\.release\\.([A-Z][a-z]+thRelease|(First|Second|Third)Release|Libraries|MessageNames|Upgrade)IT";
+    void everyRunChecksTheEarlierReleases() throws IOException {
+        String promises = "multinode\\.release\\.(Preview|Release\\d+|Libraries|MessageNames|Upgrade)IT";
 
         assertThat(CostTable.of(Checkout.ROOT).rows())
                 .filteredOn(row -> row.name().matches(promises))

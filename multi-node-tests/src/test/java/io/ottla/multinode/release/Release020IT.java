@@ -15,9 +15,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What one node of 0.2.0 wrote and answered, held against today's build. */
 @Tag("system")
 @Tag("part:release")
-class ThirdReleaseIT {
-    private static final Version RELEASE = Version.THIRD_RELEASE;
-    private static final String SCRIPT = "third-release.sh";
+class Release020IT {
+    private static final Version RELEASE = Version.V0_2_0;
+    private static final String SCRIPT = "release-0.2.0.sh";
 
     static void write(Fixture fixture) throws IOException {
         try (OttlaProcess node = fixture.startRelease(settings(fixture))) {
@@ -55,7 +55,7 @@ class ThirdReleaseIT {
     }
 
     private static NodeSettings settings(Fixture fixture) {
-        NodeSettings node = fixture.node(ReleaseData.enable(NodeSettings.named("third-release")));
+        NodeSettings node = fixture.node(ReleaseData.enable(NodeSettings.named("release-0.2.0")));
         return TierData.enable(
                 StreamsData.enable(ConnectorData.enable(QueueData.enable(node))), TierData.storeOf(fixture));
     }

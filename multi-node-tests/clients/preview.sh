@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# first-release.sh LAUNCHER BOOTSTRAP URL FOLDER: a user's script written for the first release. Every later version prints the same.
+# preview.sh LAUNCHER BOOTSTRAP URL FOLDER: a user's script written for the preview of 0.1.0. Every later version prints the same.
 set -euo pipefail
 launcher=$1 bootstrap=$2 url=$3
 cd "$4"

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What nodes of 0.4.0 wrote and answered, held against today's build. */
 @Tag("system")
 @Tag("part:release")
-class FifthReleaseIT {
-    private static final Version RELEASE = Version.FIFTH_RELEASE;
+class Release040IT {
+    private static final Version RELEASE = Version.V0_4_0;
 
     @ParameterizedTest
     @MethodSource("io.ottla.multinode.release.Fixture#endings")

@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What one node of commit 7cf9837 wrote and answered, held against today's build. */
 @Tag("system")
 @Tag("part:release")
-class FirstReleaseIT {
-    private static final Version RELEASE = Version.FIRST_RELEASE;
-    private static final String SCRIPT = "first-release.sh";
-    private static final NodeSettings NODE = ReleaseData.enable(NodeSettings.named("first-release"));
+class PreviewIT {
+    private static final Version RELEASE = Version.PREVIEW;
+    private static final String SCRIPT = "preview.sh";
+    private static final NodeSettings NODE = ReleaseData.enable(NodeSettings.named("preview"));
 
     static void write(Fixture fixture, Fixture ofScript) {
         try (OttlaProcess node = fixture.startRelease(fixture.node(NODE))) {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# fourth-release.sh LAUNCHER BOOTSTRAP URL FOLDER: a user's script for what 0.3.0 added. Every later version prints the same. The
+# release-0.3.0.sh LAUNCHER BOOTSTRAP URL FOLDER: a user's script for what 0.3.0 added. Every later version prints the same. The
 # node has the topics `events` and `ledger`, and FOLDER has profiles; the script leaves both as they were, and works on a queue of its own.
 set -euo pipefail
 launcher=$1 bootstrap=$2 url=$3

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# third-release.sh LAUNCHER BOOTSTRAP URL FOLDER: a user's script for what the third release added. Every later version prints the
+# release-0.2.0.sh LAUNCHER BOOTSTRAP URL FOLDER: a user's script for what 0.2.0 added. Every later version prints the
 # same. The node has the tiered topic `events`; the script leaves it as it was, and works on a queue of its own.
 set -euo pipefail
 launcher=$1 bootstrap=$2 url=$3

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What one node of 0.1.0 wrote and answered, held against today's build. */
 @Tag("system")
 @Tag("part:release")
-class SecondReleaseIT {
-    private static final Version RELEASE = Version.SECOND_RELEASE;
-    private static final String SCRIPT = "second-release.sh";
+class Release010IT {
+    private static final Version RELEASE = Version.V0_1_0;
+    private static final String SCRIPT = "release-0.1.0.sh";
     private static final NodeSettings NODE =
-            ConnectorData.enable(SecurityData.enable(ReleaseData.enable(NodeSettings.named("second-release"))));
+            ConnectorData.enable(SecurityData.enable(ReleaseData.enable(NodeSettings.named("release-0.1.0"))));
 
     static void write(Fixture fixture) throws IOException {
         try (OttlaProcess source = LinkData.startFirstSource(fixture);

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# second-release.sh LAUNCHER BOOTSTRAP URL FOLDER: a user's script for what the second release added. Every later version prints the
+# release-0.1.0.sh LAUNCHER BOOTSTRAP URL FOLDER: a user's script for what 0.1.0 added. Every later version prints the
 # same. The node has the link `east` and the connector `lines`; the script leaves it as it was.
 set -euo pipefail
 launcher=$1 bootstrap=$2 url=$3

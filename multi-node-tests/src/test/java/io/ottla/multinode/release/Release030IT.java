@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What nodes of 0.3.0 wrote and answered, held against today's build. */
 @Tag("system")
 @Tag("part:release")
-class FourthReleaseIT {
-    private static final Version RELEASE = Version.FOURTH_RELEASE;
+class Release030IT {
+    private static final Version RELEASE = Version.V0_3_0;
 
     @ParameterizedTest
     @MethodSource("io.ottla.multinode.release.Fixture#endings")
