@@ -24,7 +24,6 @@
 {{- include "ottla.checkExternal" . }}
 {{- include "ottla.checkMonitoring" . }}
 {{- include "ottla.checkClaims" . }}
-{{- include "ottla.checkStrategy" . }}
 {{- end }}
 
 {{- define "ottla.checkSecurity" -}}
@@ -129,16 +128,7 @@
 {{- end }}
 {{- end }}
 
-{{/* 0.2.0 left rollingUpdate to Kubernetes' defaults. Helm cannot remove a field that it never set, and OnDelete forbids this one. */}}
-{{- define "ottla.checkStrategy" -}}
-{{- $running := include "ottla.running" . | fromJson }}
-{{- $released := dig "metadata" "labels" "helm.sh/chart" "" $running | hasPrefix "ottla-0.2." }}
-{{- if and $released (dig "spec" "updateStrategy" "rollingUpdate" nil $running) (eq ((.Values.update).strategy | toString) "OnDelete") }}
-  {{- fail (printf "to upgrade from 0.2.0 with OnDelete, first run `kubectl -n %s delete statefulset %s --cascade=orphan`; the pods keep running" .Release.Namespace (include "ottla.name" .)) }}
-{{- end }}
-{{- end }}
-
-{{/* Unsafe values that the chart still takes because 0.2.0 did, one a line, for one group. */}}
+{{/* Unsafe values that only get a warning, one a line, for one group. */}}
 {{- define "ottla.warnings" -}}
 {{- $external := .Values.external }}
 {{- if not (or .Brokerless (eq $external.type "none") (include "ottla.caSecret" .) $external.acceptUnencrypted) }}

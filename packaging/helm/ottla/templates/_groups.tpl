@@ -2,7 +2,7 @@
 The brokers are one group of pods, and the nodes without a broker another. A template renders a group from its context:
 the chart's own for the brokers, and for the others one with .Brokerless, in which the values under services apply.
 
-`helm upgrade --reuse-values` keeps the defaults of the earlier chart. So a value that 0.2.0 lacks may be absent.
+`helm upgrade --reuse-values` keeps the defaults of the earlier chart. So a value that an earlier chart lacks may be absent.
 */}}
 
 {{/* Joins what a template renders for each group: (list $ TEMPLATE). */}}

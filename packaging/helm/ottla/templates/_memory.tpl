@@ -58,7 +58,7 @@
     {{- end }}
   {{- end }}
 {{- end }}
-{{- /* Values that 0.2.0 took get a warning instead. */}}
+{{- /* Brokers that leave connectWorkers unset get a warning instead. */}}
 {{- with and (or .Brokerless .Values.connectWorkers) (include "ottla.workersDoNotFit" .) }}
   {{- fail . }}
 {{- end }}

@@ -90,6 +90,7 @@ public class ArchitectureTest {
                     "cleaning",
                     "config",
                     "controller",
+                    "earlier",
                     "health",
                     "marker",
                     "metadata",

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/** The tagged field 10000, in which Ottla adds to Kafka's messages. Kafka and older nodes skip it. {@code docs/formats.md} has its contents. */
+/** The tagged field 10000, in which Ottla adds to Kafka's messages. Kafka skips it. {@code docs/formats.md} has its contents. */
 public final class OwnField {
     private static final int TAG = 10_000;
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * that a client could write is involved. An answer is cached for the node's incarnation.
  *
  * <p>A node that checks its callers also tells the key for calls to it. That key is never stored, so a copy of the journal cannot
- * sign a call. The cluster's secret signs calls only to and from open nodes and nodes of earlier releases.
+ * sign a call. The cluster's secret signs calls only to and from open nodes.
  *
  * <p>The names of its messages are on the wire, so this class stays in its package.
  */
@@ -67,7 +67,7 @@ final class ClusterPeers implements PeerNodes {
     /**
      * It is here.
      *
-     * @param callSecret in base64; null from an open node and from earlier releases
+     * @param callSecret in base64; null from an open node
      */
     record Told(String url, @Nullable String callSecret) implements ControlMessage {
         @Override

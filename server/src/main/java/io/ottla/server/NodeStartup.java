@@ -5,6 +5,7 @@ import akka.remote.artery.tcp.SSLEngineProvider;
 import io.ottla.actors.config.NodeThreads;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.courier.Silence;
+import io.ottla.actors.earlier.FolderLevel;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.membership.Membership;
@@ -153,7 +154,9 @@ final class NodeStartup {
         KafkaPort port = resources.add(
                 KafkaPorts.bind(settings.broker(), InternalListener.of(options, settings.broker()), metrics));
         // Folders without a journal may be of Apache Kafka: they are not touched until a cluster has admitted them.
-        Optional<OpenDisks> early = found.journalIsLost() ? Optional.empty() : Optional.of(open(found));
+        // Nor are those that an older version may still need.
+        Optional<OpenDisks> early =
+                found.journalIsLost() || found.mayNeedMigration() ? Optional.empty() : Optional.of(open(found));
         ActorSystem<Void> system = starting.join();
         actors = system;
         own.ifPresent(certificate -> certificate.follow(system));
@@ -161,7 +164,7 @@ final class NodeStartup {
         Vitals vitals = Vitals.start(system);
         long silenceMs = settings.broker().getLong(LivenessTiming.SETTING);
         Silence.of(system).follow(() -> silenceMs);
-        Membership membership = Membership.start(system, found.membership(options, settings));
+        Membership membership = Membership.start(system, found.membership(options, settings, system));
         vitals.over(VitalActor.MEMBERSHIP);
         DataFolders folders = found.format(
                 WaitingFront.during(
@@ -218,7 +221,6 @@ final class NodeStartup {
         boolean secured = clients.needsTickets() || security.guardsClients();
         if (secured) {
             WaitingFront.during(serving, system, options.http(), settings, security);
-            clients.requireRegistered();
             node.own()
                     .filter(own -> options.firstUser().isEmpty())
                     .ifPresent(own -> KeyPassword.start(system, own, Broker.of(broker)));
@@ -235,6 +237,7 @@ final class NodeStartup {
         NodeHttp.Started started = new NodeHttp(options, settings, advertised, clients, tiers)
                 .start(system, broker, security, health, checks, node.port().sockets(), metrics, http);
         Awaits.doneUnlessEnded(serving, system.getWhenTerminated());
+        FolderLevel.mark(node.folders().journal());
         if (!isBrokerless()) {
             tiers.requireKeys();
         }

@@ -5,7 +5,6 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskReserve;
 import io.ottla.storage.disk.FileHandles;
 import io.ottla.storage.disk.Fsyncs;
-import io.ottla.storage.disk.LastingNames;
 import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.disk.WatchedDisk;
 import java.io.IOException;
@@ -17,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * The resources shared by all logs of a directory.
  *
  * @param disk the disk
- * @param names whether new stamps and notes get names without {@code .tmp}
  * @param root the log directory
  * @param handles the open files
  * @param options the directory's settings
@@ -30,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public record LogContext(
         Disk disk,
-        LastingNames names,
         Path root,
         FileHandles handles,
         LogDirectoryOptions options,
@@ -51,7 +48,6 @@ public record LogContext(
         Fsyncs fsyncs = disk instanceof WatchedDisk watched ? watched.watch().fsyncs() : new Fsyncs();
         return new LogContext(
                 disk,
-                disk instanceof WatchedDisk watched ? watched.names() : new LastingNames(),
                 root,
                 new FileHandles(disk, options.maxOpenFiles(), PageCache.ofThisMachine()),
                 options,

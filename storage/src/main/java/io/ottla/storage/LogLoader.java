@@ -8,6 +8,7 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.ReadFailedException;
+import io.ottla.storage.earlier.TemporaryNames;
 import io.ottla.storage.producer.ProducerStates;
 import io.ottla.storage.recovery.Range;
 import io.ottla.storage.recovery.RecoveryCase;
@@ -63,7 +64,7 @@ final class LogLoader {
         this.epochFile = new LeaderEpochFile(context.disk(), directory);
         this.replay = new ProducerReplay(context, directory);
         if (opening.salvages()) {
-            for (String name : List.of(LeaderEpochFile.NAME, LogNotes.NAME, LogNotes.OLD_SEGMENTS)) {
+            for (String name : List.of(LeaderEpochFile.NAME, LogNotes.NAME, TemporaryNames.SEGMENTS)) {
                 deleteIfUnreadable(directory.resolve(name));
             }
         }

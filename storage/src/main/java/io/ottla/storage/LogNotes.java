@@ -3,11 +3,10 @@ package io.ottla.storage;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskErrors;
-import io.ottla.storage.disk.DiskWatch;
 import io.ottla.storage.disk.Io;
-import io.ottla.storage.disk.LastingNames;
 import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.earlier.TemporaryNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
@@ -21,7 +20,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that a log stores beside Kafka's files (safety rule P5). From cluster level 5 it is one file, in which all lines but the first
+ * The state that a log stores beside Kafka's files (safety rule P5). It is one file, in which all lines but the first
  * and the last are optional:
  *
  * <pre>
@@ -32,15 +31,11 @@ import org.jspecify.annotations.Nullable;
  * end 2771840183     the checksum of the lines before
  * </pre>
  *
- * Below level 5 each part has its own {@code .tmp} file, so that versions that do not maintain it delete it. Such a file overrides the same
- * part of the level 5 file. The log's single writer makes all changes but {@link #migrate}.
+ * An earlier release may have left a file for each part, under {@link TemporaryNames}. Such a file overrides that part until the next write,
+ * which deletes it. The log's single writer makes all changes.
  */
 final class LogNotes {
     static final String NAME = "log-notes";
-    static final String OLD_SEGMENTS = "sealed-segments" + AtomicFile.TEMPORARY;
-    static final String OLD_GAPS = "copied-gaps" + AtomicFile.TEMPORARY;
-    static final String OLD_CUT = "unforced-cut" + AtomicFile.TEMPORARY;
-    static final List<String> OLD_NAMES = List.of(OLD_SEGMENTS, OLD_GAPS, OLD_CUT);
 
     private static final String VERSION = "version 1\n";
     private static final String COPIED = "copied ";
@@ -48,12 +43,10 @@ final class LogNotes {
     private static final Pattern END = Pattern.compile("(?m)^end ?(\\d*)\n\\z");
 
     private final Disk disk;
-    private final LastingNames names;
     private final Path directory;
     private volatile Content content = Content.EMPTY;
-    private volatile boolean hasOldFiles;
-    private boolean isMigrated;
-    private boolean closed;
+    private boolean hasOldFiles;
+    private boolean hasFile;
 
     private record Content(@Nullable SegmentNotes segments, CopiedGaps gaps, boolean hasCut) {
         static final Content EMPTY = new Content(null, CopiedGaps.NONE, false);
@@ -67,17 +60,18 @@ final class LogNotes {
     /** Reads the notes of this folder. A part that a power failure has cut short or zeroed counts as missing. */
     LogNotes(LogContext context, Path directory) throws IOException {
         this.disk = context.disk();
-        this.names = context.names();
         this.directory = directory;
-        isMigrated = exists(NAME);
-        hasOldFiles = OLD_NAMES.stream().anyMatch(this::exists);
-        Content lasting = isMigrated ? parse(NAME) : Content.EMPTY;
+        hasFile = exists(NAME);
+        hasOldFiles = TemporaryNames.NOTES.stream().anyMatch(this::exists);
+        Content lasting = hasFile ? parse(NAME) : Content.EMPTY;
         content = !hasOldFiles
                 ? lasting
                 : new Content(
-                        exists(OLD_SEGMENTS) ? parse(OLD_SEGMENTS).segments() : lasting.segments(),
-                        exists(OLD_GAPS) ? readOldGaps() : lasting.gaps(),
-                        exists(OLD_CUT) || lasting.hasCut());
+                        exists(TemporaryNames.SEGMENTS)
+                                ? parse(TemporaryNames.SEGMENTS).segments()
+                                : lasting.segments(),
+                        exists(TemporaryNames.GAPS) ? readOldGaps() : lasting.gaps(),
+                        exists(TemporaryNames.CUT) || lasting.hasCut());
     }
 
     /** The segment notes; empty for a log from Kafka or an older version, and for one that has never had a second segment. */
@@ -94,14 +88,12 @@ final class LogNotes {
     }
 
     /** Whether the file with the segment notes was deleted from outside. */
-    synchronized boolean isMissing() {
-        return content.segments() != null && !exists(NAME) && !exists(OLD_SEGMENTS);
+    boolean isMissing() {
+        return content.segments() != null && !exists(NAME) && !exists(TemporaryNames.SEGMENTS);
     }
 
-    synchronized void setSegments(SegmentNotes segments) throws IOException {
-        store(
-                new Content(segments, content.gaps(), content.hasCut()),
-                () -> write(OLD_SEGMENTS, segments.text(), segments.hasExceptions()));
+    void setSegments(SegmentNotes segments) throws IOException {
+        store(new Content(segments, content.gaps(), content.hasCut()));
     }
 
     /** Stores the segment notes and fsyncs the folder, so that a power failure cannot restore the old ones. */
@@ -111,76 +103,53 @@ final class LogNotes {
     }
 
     /** Removes the segment notes. This must work on a full disk (safety rule R13), so there it deletes the whole file. */
-    synchronized void forgetSegments() throws IOException {
-        if (content.segments() == null && !hasOldFiles && !isMigrated) {
+    void forgetSegments() throws IOException {
+        if (content.segments() == null && !hasOldFiles && !hasFile) {
             return;
         }
         try {
-            store(new Content(null, content.gaps(), content.hasCut()), () -> delete(OLD_SEGMENTS));
+            store(new Content(null, content.gaps(), content.hasCut()));
         } catch (IOException failure) {
             DiskErrors.throwUnlessOutOfSpace(failure);
             delete(NAME);
+            delete(TemporaryNames.SEGMENTS);
             content = Content.EMPTY;
         }
     }
 
     /** Stores the copied gaps. New gaps are fsynced. */
-    synchronized void setGaps(CopiedGaps gaps) throws IOException {
-        boolean isNone = gaps.equals(CopiedGaps.NONE);
-        store(new Content(content.segments(), gaps, content.hasCut()), () -> {
-            if (isNone) {
-                delete(OLD_GAPS);
-            } else {
-                AtomicFile.replace(disk, directory.resolve(OLD_GAPS), StandardCharsets.UTF_8.encode(gaps.line()), true);
-            }
-        });
-        if (!isNone) {
+    void setGaps(CopiedGaps gaps) throws IOException {
+        store(new Content(content.segments(), gaps, content.hasCut()));
+        if (!gaps.equals(CopiedGaps.NONE)) {
             disk.syncDirectory(directory);
         }
     }
 
     /** Stores whether a truncation waits for an fsync. On a full disk {@link #hasUnforcedCut} may keep its old value. */
-    synchronized void setUnforcedCut(boolean hasCut) throws IOException {
-        DiskWatch.Change mark =
-                () -> disk.open(directory.resolve(OLD_CUT), Disk.Mode.CREATE).close();
+    void setUnforcedCut(boolean hasCut) throws IOException {
         try {
             if (hasCut != content.hasCut()) {
-                store(new Content(content.segments(), content.gaps(), hasCut), hasCut ? mark : () -> delete(OLD_CUT));
+                store(new Content(content.segments(), content.gaps(), hasCut));
             }
         } catch (IOException failure) {
             DiskErrors.throwUnlessOutOfSpace(failure);
         }
     }
 
-    /** Replaces the old files by the level 5 file, and returns whether there were any. Any thread, once level 5 is in force. */
-    boolean migrate() throws IOException {
-        if (!hasOldFiles) {
-            return false;
-        }
-        synchronized (this) {
-            if (!closed) {
-                writeLasting(content);
+    /** Replaces the files of an earlier release. On a full disk they stay until a later write succeeds. */
+    void migrate() throws IOException {
+        try {
+            if (hasOldFiles) {
+                store(content);
             }
-            return !closed;
+        } catch (IOException failure) {
+            if (!DiskErrors.isShortage(failure)) {
+                throw failure;
+            }
         }
     }
 
-    /** Disables {@link #migrate}, because the folder may now be deleted or opened again. */
-    synchronized void close() {
-        closed = true;
-    }
-
-    private void store(Content next, DiskWatch.Change inOldForm) throws IOException {
-        if (isMigrated || (names.areUsed() && !hasOldFiles)) {
-            writeLasting(next);
-        } else {
-            hasOldFiles = true;
-            inOldForm.run();
-        }
-        content = next;
-    }
-
-    private void writeLasting(Content next) throws IOException {
+    private void store(Content next) throws IOException {
         if (next.equals(Content.EMPTY)) {
             delete(NAME);
         } else {
@@ -190,16 +159,17 @@ final class LogNotes {
                     : COPIED + next.gaps().line();
             write(NAME, VERSION + segments + gaps + (next.hasCut() ? CUT : ""), hasOldFiles || next.needsFsync());
         }
-        isMigrated = true;
+        hasFile = true;
         if (hasOldFiles) {
             disk.syncDirectory(directory);
-            for (String name : OLD_NAMES) {
+            for (String name : TemporaryNames.NOTES) {
                 delete(name);
             }
             // An old file that a power failure restored would override later changes.
             disk.syncDirectory(directory);
             hasOldFiles = false;
         }
+        content = next;
     }
 
     private void write(String name, String lines, boolean forces) throws IOException {
@@ -239,7 +209,7 @@ final class LogNotes {
 
     private CopiedGaps readOldGaps() throws IOException {
         try {
-            return CopiedGaps.parse(read(OLD_GAPS));
+            return CopiedGaps.parse(read(TemporaryNames.GAPS));
         } catch (ReadFailedException unreadable) {
             return CopiedGaps.NONE;
         }

@@ -94,6 +94,7 @@ final class LogState {
                 log.flush.arrivalsChanged();
             }
         }
+        log.notes.migrate();
         log.tryWriteEpochs();
         log.endCompactedTransactions();
         context.checkpoints().lowerCleaned(log.partition, log.endOffset);

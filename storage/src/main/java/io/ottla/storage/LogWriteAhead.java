@@ -16,7 +16,7 @@ final class LogWriteAhead {
     private final LogContext context;
     private final Path directory;
 
-    private volatile @Nullable SegmentStamp stamp;
+    private @Nullable SegmentStamp stamp;
     private boolean hasStamped;
 
     /** How many bytes of the stamped segment survive a power failure. Unknown until the stamp's file is durable. */
@@ -94,14 +94,6 @@ final class LogWriteAhead {
         if (hasStamped) {
             // If a power failure restored an older stamp name, the replay would report the truncation as damage.
             context.disk().syncDirectory(directory);
-        }
-    }
-
-    /** Renames the stamp to its level 5 name, without {@code .tmp}. Any thread. */
-    void migrate() throws IOException {
-        SegmentStamp current = stamp;
-        if (current != null) {
-            current.migrate();
         }
     }
 

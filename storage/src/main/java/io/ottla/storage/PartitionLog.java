@@ -11,7 +11,6 @@ import io.ottla.storage.compaction.Cleanable;
 import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.config.LogConfig;
-import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.io.IOException;
@@ -36,9 +35,6 @@ public final class PartitionLog implements AutoCloseable {
     private final LogState log;
     private final LogWriter writer;
     private State state = State.OPEN;
-
-    /** Stops further attempts to migrate the notes. The old files still work, and the next opening tries again. */
-    private volatile boolean migrationFailed;
 
     /** Whether the log may be used. */
     public enum State {
@@ -293,26 +289,6 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /**
-     * Migrates the notes and the stamp to their level 5 names. Returns whether that took fsyncs, or must be retried because of a full disk.
-     * Any thread.
-     */
-    public boolean migrateNotes() {
-        try {
-            if (!migrationFailed) {
-                log.flush.writeAhead().migrate();
-                return log.notes.migrate();
-            }
-            return false;
-        } catch (IOException failure) {
-            if (!DiskErrors.isShortage(failure)) {
-                migrationFailed = true;
-                throw log.failed("migrating the notes", failure);
-            }
-            return true;
-        }
-    }
-
     /** How many writes were skipped because the disk was full. It grows during a {@link #deleteExpired} that could not finish. */
     public long timesDiskWasFull() {
         return log.timesDiskWasFull;
@@ -478,7 +454,6 @@ public final class PartitionLog implements AutoCloseable {
         } catch (IOException failure) {
             throw log.failed("closing", failure);
         } finally {
-            log.notes.close();
             log.segments.evict();
             log.producerMemory.close();
         }
@@ -518,7 +493,6 @@ public final class PartitionLog implements AutoCloseable {
     /** Refuses any further use, and new readers: the folder is about to be renamed and deleted. */
     public void markGone() {
         state = State.ABANDONED;
-        log.notes.close();
         log.segments.markGone();
         log.producerMemory.close();
     }

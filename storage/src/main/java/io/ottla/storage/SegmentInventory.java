@@ -3,6 +3,7 @@ package io.ottla.storage;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.FailedForce;
+import io.ottla.storage.earlier.TemporaryNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ final class SegmentInventory {
         SegmentInventory inventory = new SegmentInventory(context, directory);
         for (DirectoryEntry entry : files) {
             boolean temporary =
-                    entry.name().endsWith(AtomicFile.TEMPORARY) && !LogNotes.OLD_NAMES.contains(entry.name());
+                    entry.name().endsWith(AtomicFile.TEMPORARY) && !TemporaryNames.NOTES.contains(entry.name());
             Optional<SegmentStamp.Found> stamp = SegmentStamp.parse(directory, entry.name());
             if (stamp.isPresent()) {
                 SegmentStamp.removeLeft(context.disk(), directory, stamp.get());

@@ -4,8 +4,8 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.FileHandle;
 import io.ottla.storage.disk.ForceFailedException;
 import io.ottla.storage.disk.Io;
-import io.ottla.storage.disk.LastingNames;
 import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.earlier.TemporaryNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -27,16 +27,14 @@ import org.slf4j.LoggerFactory;
  * truncation. The segment's bytes below the limit never change while the stamp exists, so its entries may be replayed at any time. A deleted
  * or recreated folder lacks the stamp, so the replay skips its entries.
  *
- * <p>{@link #read}, {@link #isRemoved}, {@link #migrate} and {@link #forceSegment} are for any thread; the rest is for the log's single writer.
+ * <p>{@link #read}, {@link #isRemoved} and {@link #forceSegment} are for any thread; the rest is for the log's single writer.
  */
 final class SegmentStamp {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentStamp.class);
-    private static final Pattern NAME =
-            Pattern.compile("(0\\d{19})\\.([0-9a-f]{16})(?:\\.([0-9a-f]{8}))?\\.stamp(?:\\.tmp)?");
+    private static final Pattern NAME = Pattern.compile("(0\\d{19})\\.([0-9a-f]{16})(?:\\.([0-9a-f]{8}))?\\.stamp");
     private static final int NO_LIMIT = Integer.MAX_VALUE;
 
     private final Disk disk;
-    private final LastingNames names;
     private final Path folder;
     private final long baseOffset;
     private final FileHandle segment;
@@ -58,7 +56,6 @@ final class SegmentStamp {
 
     private SegmentStamp(LogContext context, Path folder, Segment segment) {
         this.disk = context.disk();
-        this.names = context.names();
         this.folder = folder;
         this.baseOffset = segment.baseOffset();
         this.segment = segment.log();
@@ -79,7 +76,7 @@ final class SegmentStamp {
     }
 
     static Optional<Found> parse(Path folder, String fileName) {
-        Matcher name = NAME.matcher(fileName);
+        Matcher name = NAME.matcher(TemporaryNames.lasting(fileName));
         if (!name.matches()) {
             return Optional.empty();
         }
@@ -122,21 +119,10 @@ final class SegmentStamp {
     /** Call before the segment is truncated at this position. The replay then ignores the bytes from there on. */
     synchronized void limitTo(int position) throws IOException {
         if (position < limit) {
-            renameTo(file(position));
+            disk.rename(file, file(position));
+            file = file(position);
             limit = position;
         }
-    }
-
-    /** Renames the stamp to its level 5 name. The replay reads both names, so the rename needs no fsync. */
-    synchronized void migrate() throws IOException {
-        if (!file.equals(file(limit)) && exists() && !segment.isGone()) {
-            renameTo(file(limit));
-        }
-    }
-
-    private void renameTo(Path name) throws IOException {
-        disk.rename(file, name);
-        file = name;
     }
 
     /** Deletes the stamp. The segment must have been fsynced since the last entry. */
@@ -199,6 +185,6 @@ final class SegmentStamp {
     private Path file(int position) {
         HexFormat hex = HexFormat.of();
         String limited = position == NO_LIMIT ? "" : "." + hex.toHexDigits(position);
-        return SegmentFiles.path(folder, baseOffset, "." + hex.toHexDigits(id) + limited + ".stamp" + names.suffix());
+        return SegmentFiles.path(folder, baseOffset, "." + hex.toHexDigits(id) + limited + ".stamp");
     }
 }

@@ -111,7 +111,7 @@ public final class WriteAheadLog implements Closeable {
     }
 
     /**
-     * Accepts entries from now on. Older versions do not replay them, so the cluster must have level 4.
+     * Accepts entries from now on.
      *
      * @param background fsyncs the segments of a full file; it gets up to {@link #RECLAIMS_AT_ONCE} tasks for each
      */

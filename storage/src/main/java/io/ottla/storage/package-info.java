@@ -14,7 +14,6 @@
  *   <li><em>stray log</em>: a folder with records that were <em>set aside</em> instead of deleted, so that an operator can still read them.
  *   <li><em>stamp</em>: an empty file that ties entries of the write-ahead log to one segment ({@link SegmentStamp}).
  *   <li><em>store, local start</em>: the store is tiered storage. The local start is the first offset that is read from the disk.
- *   <li><em>level</em>: the cluster's feature level {@code ottla.version}, which decides the file formats that a node may write.
  * </ul>
  */
 @NullMarked

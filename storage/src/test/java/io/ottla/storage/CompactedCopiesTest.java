@@ -18,8 +18,11 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.FutureLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.directory.SecondLogs;
+import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.earlier.TemporaryNames;
 import io.ottla.storage.simulated.InMemoryDisk;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -155,12 +158,13 @@ class CompactedCopiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0 900 0 1\n", "\0\0\0\0", "0 99999999999999999999 0 1\n"})
-    void aDamagedNoteTellsOfNoGaps(String text) {
+    void aDamagedNoteOfLevel4TellsOfNoGaps(String text) throws IOException {
         InMemoryDisk disk = new InMemoryDisk();
-        Fixture.open(Fixture.directoryOfLevel4(disk), SMALL).cuts().noteGaps(new CopiedGaps(0, 100, 0));
+        Fixture.open(Fixture.directory(disk), SMALL).cuts().noteGaps(new CopiedGaps(0, 100, 0));
         disk.processGone();
 
-        disk.setContent(Fixture.ROOT.resolve(PARTITION.toString()).resolve(LogNotes.OLD_GAPS), Fixture.bytes(text));
+        Path note = Fixture.ROOT.resolve(PARTITION.toString()).resolve(TemporaryNames.GAPS);
+        AtomicFile.replace(disk, note, ByteBuffer.wrap(Fixture.bytes(text)), true);
 
         assertThat(Fixture.open(Fixture.directory(disk), SMALL).view().openGaps())
                 .isEmpty();

@@ -36,12 +36,6 @@ public final class Fixture {
     private Fixture() {}
 
     public static LogDirectory directory(Disk disk) {
-        LogDirectory directory = directoryOfLevel4(disk);
-        directory.useLastingNames();
-        return directory;
-    }
-
-    static LogDirectory directoryOfLevel4(Disk disk) {
         return LogDirectory.open(disk, ROOT, LogDirectoryOptions.DEFAULT);
     }
 

@@ -5,56 +5,55 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.earlier.TemporaryNames;
+import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A log of level 4 has notes of every kind, and its cluster is raised to level 5 (safety rule P5). */
+/** A log has notes of every kind, in one file or as 0.3.0 left them (safety rule P5). */
 class LogNotesTest {
     private static final Path FOLDER = LogFixture.FOLDER;
     private static final CopiedGaps GAPS = new CopiedGaps(3, 1_000, 7);
 
     private InMemoryDisk disk;
-    private LogDirectory directory;
     private PartitionLog log;
 
     /** Three segments, copied gaps, and a cut that is not forced. */
-    private void writeLevel4() {
+    private void write() {
         disk = new InMemoryDisk();
-        directory = Fixture.directoryOfLevel4(disk);
+        LogDirectory directory = Fixture.directory(disk);
         log = Fixture.open(directory, Fixture.SMALL);
         Fixture.appendMany(log, 70);
         log.deleteExpired(NOW);
         log.cuts().noteGaps(GAPS);
-        forceOldNotes();
         Fixture.flush(log);
         directory.checkpoint();
         log.truncateTo(69);
-        assertThat(names()).containsAll(LogNotes.OLD_NAMES).doesNotContain(LogNotes.NAME);
     }
 
-    private void forceOldNotes() {
-        try (var file = disk.open(FOLDER.resolve(LogNotes.OLD_SEGMENTS), InMemoryDisk.Mode.READ)) {
-            file.force(true);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+    /** The process has ended, and has left the same notes in the three files of level 4. */
+    private void writeLevel4() throws IOException {
+        write();
+        disk.processGone();
+        String segments = new String(disk.content(FOLDER.resolve(LogNotes.NAME)), StandardCharsets.UTF_8)
+                .replaceAll("(?m)^(version|copied|unforced-cut|end).*\n", "");
+        disk.delete(FOLDER.resolve(LogNotes.NAME));
+        create(TemporaryNames.SEGMENTS, segments + "end " + LogNotes.checksum(segments) + "\n");
+        create(TemporaryNames.GAPS, GAPS.line());
+        create(TemporaryNames.CUT, "");
+        disk.syncDirectory(FOLDER);
     }
 
-    @Test
-    void nothingIsMigratedBeforeTheRaise() {
-        writeLevel4();
-
-        directory.migrateNotes(10);
-
-        assertThat(names()).doesNotContain(LogNotes.NAME);
+    private void create(String name, String text) throws IOException {
+        AtomicFile.replace(disk, FOLDER.resolve(name), StandardCharsets.UTF_8.encode(text), true);
     }
 
     @ParameterizedTest
@@ -63,13 +62,13 @@ class LogNotesTest {
         boolean died = true;
         for (int steps = 0; died; steps++) {
             writeLevel4();
-            directory.useLastingNames();
+            LogDirectory directory = Fixture.directory(disk);
             disk.dieAfter(steps);
             try {
-                directory.migrateNotes(1);
+                Fixture.open(directory, Fixture.SMALL);
                 died = false;
             } catch (InMemoryDisk.Died midway) {
-                assertThat(steps).isLessThan(50);
+                assertThat(steps).isLessThan(500);
             }
             if (power) {
                 disk.powerGone(new Random(steps));
@@ -84,9 +83,8 @@ class LogNotesTest {
     @Test
     void afterTheMigrationACleanUpOfTemporaryFilesFindsNothing() throws IOException {
         writeLevel4();
-        directory.useLastingNames();
 
-        directory.migrateNotes(1);
+        Fixture.open(Fixture.directory(disk), Fixture.SMALL);
 
         assertThat(names()).contains(LogNotes.NAME).noneMatch(name -> name.endsWith(".tmp"));
         disk.processGone();
@@ -94,68 +92,39 @@ class LogNotesTest {
     }
 
     @Test
-    void theMigrationWaitsOnAFullDisk() {
+    void onAFullDiskTheLogOpensAndALaterWriteMigratesIt() throws IOException {
         writeLevel4();
-        directory.useLastingNames();
-        disk.setCapacity(disk.usedBytes());
+        LogDirectory directory = Fixture.directory(disk);
+        disk.beforeNext(
+                FileAccess.WRITE, LogNotes.NAME + AtomicFile.TEMPORARY, file -> disk.setCapacity(disk.usedBytes()));
 
-        directory.migrateNotes(1);
-        assertThat(names()).containsAll(LogNotes.OLD_NAMES).doesNotContain(LogNotes.NAME);
+        PartitionLog opened = Fixture.open(directory, Fixture.SMALL);
+        assertThat(opened.view().openGaps()).contains(GAPS);
+        assertThat(names()).containsAll(TemporaryNames.NOTES).doesNotContain(LogNotes.NAME);
         disk.setCapacity(Long.MAX_VALUE);
-        directory.migrateNotes(1);
+        Fixture.flush(opened);
 
-        assertThat(names()).contains(LogNotes.NAME).doesNotContainAnyElementsOf(LogNotes.OLD_NAMES);
+        assertThat(names()).contains(LogNotes.NAME).doesNotContainAnyElementsOf(TemporaryNames.NOTES);
     }
 
     @Test
-    void oneStepMigratesNoMoreLogsThanItMayAndNoneThatIsClosed() {
+    void aStampOfLevel4KeepsItsRecords() throws IOException {
         disk = new InMemoryDisk();
-        DurableLogs logs = new DurableLogs(Fixture.directoryOfLevel4(disk), 6, Fixture.SMALL, DurableLogs.SMALL_FILE);
-        logs.logs.forEach(each -> Fixture.appendMany(each, 70));
-        logs.logs.get(0).close();
-        logs.directory.useLastingNames();
+        DurableLogs logs = DurableLogs.started(disk, 1);
+        assertThat(logs.write("second")).isOne();
+        Path stamp = SegmentStamp.in(disk, FOLDER).getFirst().file();
+        disk.rename(stamp, Path.of(stamp + ".tmp"));
+        disk.syncDirectory(FOLDER);
 
-        List<Long> migrated = IntStream.range(0, 4)
-                .mapToObj(step -> {
-                    logs.directory.migrateNotes(2);
-                    return disk.files().stream()
-                            .filter(file -> file.endsWith(LogNotes.NAME))
-                            .count();
-                })
-                .toList();
-
-        assertThat(migrated).containsExactly(2L, 4L, 5L, 5L);
+        assertThat(DurableLogs.afterPowerFailure(disk, 1).values(0)).containsExactly("0=first", "1=second");
+        assertThat(names()).noneMatch(name -> name.endsWith(".tmp"));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aStampThatIsRenamedKeepsItsRecords(boolean renameIsDurable) throws IOException {
-        disk = new InMemoryDisk();
-        DurableLogs logs =
-                new DurableLogs(Fixture.directoryOfLevel4(disk), 1, DurableLogs.DURABLE, WriteAheadLog.FILE_BYTES);
-        logs.write("first");
-        logs.write("before");
-        logs.directory.useLastingNames();
-        logs.directory.migrateNotes(1);
-        assertThat(logs.write("after")).isOne();
-        assertThat(names()).anyMatch(name -> name.endsWith(".stamp")).noneMatch(name -> name.endsWith(".tmp"));
-        if (renameIsDurable) {
-            disk.syncDirectory(FOLDER);
-        }
-
-        assertThat(DurableLogs.afterPowerFailure(disk, 1).values(0)).containsExactly("0=first", "1=before", "2=after");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {LogNotes.NAME, LogNotes.OLD_SEGMENTS})
-    void aRunningNodeWritesDeletedNotesAgain(String name) throws IOException {
-        writeLevel4();
-        if (name.equals(LogNotes.NAME)) {
-            directory.useLastingNames();
-            directory.migrateNotes(1);
-        }
+    @Test
+    void aRunningNodeWritesDeletedNotesAgain() throws IOException {
+        write();
         log.deleteExpired(NOW);
-        disk.delete(FOLDER.resolve(name));
+        disk.delete(FOLDER.resolve(LogNotes.NAME));
 
         log.deleteExpired(NOW);
 
@@ -165,9 +134,7 @@ class LogNotesTest {
 
     @Test
     void theNotesOfANewerVersionAreLeftAlone() {
-        writeLevel4();
-        directory.useLastingNames();
-        directory.migrateNotes(1);
+        write();
         String newer = "version 2\nend " + LogNotes.checksum("version 2\n") + "\n";
         disk.setContent(FOLDER.resolve(LogNotes.NAME), Fixture.bytes(newer));
         disk.processGone();
@@ -181,14 +148,10 @@ class LogNotesTest {
 
     @Test
     void noWrongByteInTheNotesCostsARecordOrStopsTheStart() {
-        writeLevel4();
-        directory.useLastingNames();
-        directory.migrateNotes(1);
+        write();
         int length = disk.content(FOLDER.resolve(LogNotes.NAME)).length;
         for (int at = 0; at < length; at++) {
-            writeLevel4();
-            directory.useLastingNames();
-            directory.migrateNotes(1);
+            write();
             byte[] content = disk.content(FOLDER.resolve(LogNotes.NAME));
             content[at] ^= (byte) (1 << (at % 8));
             disk.setContent(FOLDER.resolve(LogNotes.NAME), content);

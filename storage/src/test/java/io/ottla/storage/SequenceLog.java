@@ -63,11 +63,7 @@ abstract class SequenceLog {
     /** Whether flushes are awaited, and so pass through the write-ahead log. */
     final boolean durable;
 
-    /** The level is raised at a later start, so that logs have notes of both forms. */
-    int startsBelowLevel5;
-
     SequenceLog(long seed, boolean durable) {
-        this.startsBelowLevel5 = Math.floorMod(seed, 5);
         this.durable = durable;
         this.config = withDurability(DELETED);
         this.random = new Random(seed);
@@ -135,7 +131,6 @@ abstract class SequenceLog {
     void retain() {
         long before = log.view().logStartOffset();
         now += random.nextInt(3) == 0 ? RETENTION_MS : 0;
-        directories.forEach(directory -> directory.migrateNotes(1));
         later.addAll(log.deleteExpired(now));
         tell("retention, began at " + before);
         start = log.view().logStartOffset();

@@ -219,13 +219,9 @@ final class SequenceRun extends SequenceLog {
         directories.clear();
         ROOTS.forEach(root -> directories.add(LogDirectory.open(disk, root, LogDirectoryOptions.DEFAULT)));
         SecondLogs.remove(directories).forEach(Deletion::run);
-        startsBelowLevel5--;
         for (int i = 0; i < directories.size(); i++) {
             LogDirectory directory = directories.get(i);
             directory.writeAhead().start(WRITE_AHEAD_BYTES, reclaims::add);
-            if (startsBelowLevel5 <= 0) {
-                directory.useLastingNames();
-            }
             directory
                     .futures()
                     .found()

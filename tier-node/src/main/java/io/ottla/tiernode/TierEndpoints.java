@@ -6,11 +6,9 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.Uri;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.ottla.actors.config.TierSettings;
-import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.time.Uptime;
 import io.ottla.limits.AuditLog;
-import io.ottla.limits.Capability;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tier.work.BackupSettings;
 import io.ottla.tiernode.job.Execution;
@@ -106,12 +104,11 @@ final class TierEndpoints {
         if (topic.isEmpty()) {
             call.rights().require(AclOperation.DESCRIBE, AclResource.CLUSTER);
         } else if (context.tieredTopics(topic).isEmpty() && !new BackupRows(context).exist(topic)) {
-            return now(new TierStatus(null, List.of(), List.of(), null));
+            return now(new TierStatus(List.of(), List.of(), null));
         }
         boolean seesCluster = call.rights().may(AclOperation.DESCRIBE, AclResource.CLUSTER);
         return statuses.collect(topic)
                 .thenApply(all -> json(new TierStatus(
-                        all.problem(),
                         seesCluster ? all.brokers() : List.of(),
                         all.partitions().stream()
                                 .filter(row -> sees(call, row.topic()))
@@ -200,9 +197,6 @@ final class TierEndpoints {
                         && topic.filter(Topic::isValid).isPresent())) {
             throw HttpError.of(400, "A folder has the form CLUSTER_ID/TOPIC_ID, and needs the name of its topic");
         }
-        if (from.isEmpty() && !context.hasRepairLevel()) {
-            throw HttpError.of(409, TierContext.needsRepairLevel("A repair of this cluster's topics"));
-        }
         StoreRepair.Wish wish = new StoreRepair.Wish(
                 topic, from, folder, flag(call, "records"), flag(call, "accept_loss"), flag(call, "last_round"));
         return begin(call, flag(call, "execute"), context.broker().nodeId(), new StoreRepair(context, statuses, wish));
@@ -257,9 +251,6 @@ final class TierEndpoints {
                         409,
                         "No broker of this cluster has found a store. Every broker needs " + TierSettings.SYSTEM_ENABLE
                                 + "=true and " + TierSettings.URL + "; 'ottla tier status' shows what fails"));
-        if (!context.image().allows(Capability.TIERED_STORAGE)) {
-            throw HttpError.of(409, TierSwitch.LEVEL_TOO_LOW);
-        }
         admin.status().store().ifPresent(trouble -> {
             throw HttpError.of(503, "Node " + own + " cannot use the store: " + trouble.text());
         });

@@ -65,7 +65,7 @@ public final class Authorizers {
     }
 
     /** Whether tokens give their users groups. */
-    public static boolean hasGroups(BrokerSettings settings) {
+    private static boolean hasGroups(BrokerSettings settings) {
         return !settings.given().getOrDefault("ottla.token.groups.claim", "").isBlank();
     }
 

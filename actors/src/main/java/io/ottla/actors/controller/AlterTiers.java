@@ -7,7 +7,7 @@ import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Changes the metadata of tiered storage; each change for itself. Sent only at level 3.
+ * Changes the metadata of tiered storage; each change for itself.
  *
  * @param brokerEpoch the epoch of the asking broker's registration
  */

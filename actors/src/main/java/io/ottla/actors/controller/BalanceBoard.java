@@ -3,9 +3,7 @@ package io.ottla.actors.controller;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
-import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.balance.BalanceStatus;
-import io.ottla.limits.Capability;
 import java.util.Optional;
 
 /** What a node knows of the balancer without asking. One for each actor system. Thread-safe. */
@@ -18,7 +16,6 @@ public final class BalanceBoard implements Extension {
     };
 
     private volatile Optional<BalanceStatus> status = Optional.empty();
-    private volatile long askedInEpoch = -1;
 
     /** The board of this node. */
     public static BalanceBoard of(ActorSystem<?> system) {
@@ -33,15 +30,5 @@ public final class BalanceBoard implements Extension {
     /** The balancer on this node has finished a round, or has stopped. */
     public void show(Optional<BalanceStatus> latest) {
         status = latest;
-    }
-
-    /** The balancer of the controller with this epoch has asked this node for its load. */
-    public void askedIn(long controllerEpoch) {
-        askedInEpoch = controllerEpoch;
-    }
-
-    /** Whether the controller of this image can read a question about the balance. An older version has no balancer. */
-    public boolean hasBalancer(MetadataImage image) {
-        return image.allows(Capability.BALANCER) || askedInEpoch >= image.controllerEpoch();
     }
 }

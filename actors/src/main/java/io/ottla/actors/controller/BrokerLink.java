@@ -36,7 +36,7 @@ public final class BrokerLink {
      * @param brokerEpoch of that process
      * @param fenced whether that process is fenced
      * @param sequenceNr the last committed event
-     * @param to whom it is meant for; empty from an older version
+     * @param to whom it is meant for
      * @param timeMs the time of day that most nodes have reached; empty if that is not known
      * @param stuckVoters the nodes whose voters store no entries of the metadata journal
      */
@@ -63,11 +63,11 @@ public final class BrokerLink {
      * @param incarnation the process that answers
      * @param has the last event of the metadata it has applied
      * @param ready whether its logs are open
-     * @param level the highest level of {@code ottla.version} it reads; 0 from a node of the first release, which reads 1
-     * @param asked whom the heartbeat was meant for; if that is another process, it is gone. Empty from an older version
-     * @param damaged its logs that have a hole; a process that reads no more than level 3 does not check
-     * @param stalls what it cannot do; a process that reads no more than level 3 does not look
-     * @param timeMs its time of day; empty from an older version
+     * @param level the highest level of {@code ottla.version} it reads
+     * @param asked whom the heartbeat was meant for; if that is another process, it is gone
+     * @param damaged its logs that have a hole
+     * @param stalls what it cannot do
+     * @param timeMs its time of day
      */
     public record HeartbeatAnswer(
             int brokerId,
@@ -83,20 +83,6 @@ public final class BrokerLink {
         public HeartbeatAnswer {
             damaged = Objects.requireNonNullElse(damaged, List.of());
         }
-
-        /** The answer of an older version. */
-        public HeartbeatAnswer(int brokerId, UUID incarnation, long has, boolean ready, int level) {
-            this(
-                    brokerId,
-                    incarnation,
-                    has,
-                    ready,
-                    level,
-                    Optional.empty(),
-                    List.of(),
-                    Optional.empty(),
-                    Optional.empty());
-        }
     }
 
     /**
@@ -110,10 +96,10 @@ public final class BrokerLink {
     /** What a broker saw; nothing is answered by one that cannot look. */
     public record Seen(boolean gone) implements ControlMessage {}
 
-    /** Asks a process for its logs of partitions without a leader (safety rule M13). Sent only to a process that reads level 4. */
+    /** Asks a process for its logs of partitions without a leader (safety rule M13). */
     public record AskLogs(UUID incarnation, ActorRef<LogsReported> replyTo) implements ToNode {}
 
-    /** What the balancer tells a broker. Sent only to a process that reads level 3. */
+    /** What the balancer tells a broker. */
     public sealed interface FromBalancer extends ToNode {
         /** The epoch of the balancer's controller. */
         long controllerEpoch();
@@ -172,7 +158,7 @@ public final class BrokerLink {
      * @param sequenceNr of the image, or that of the image which the events follow
      * @param number from 0
      * @param count how many pieces the whole has
-     * @param to whom it is meant for; empty from an older version
+     * @param to whom it is meant for
      */
     @SuppressWarnings("ArrayRecordComponent") // a message carries bytes; nobody compares them
     public record MetadataPart(

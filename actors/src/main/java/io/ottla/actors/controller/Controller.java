@@ -161,7 +161,7 @@ public final class Controller {
         /** Its values must not be stored, because they were computed from others than the present ones. */
         public static final Errors OUTDATED = Errors.INVALID_UPDATE_VERSION;
 
-        /** An older node sends no {@code basis}: the hashes of the values from which it has computed the new ones. */
+        /** {@code basis} has the hashes of the values from which it has computed the new ones. */
         public ConfigChange {
             basis = Objects.requireNonNullElse(basis, Map.of());
         }
@@ -223,12 +223,12 @@ public final class Controller {
      * @param logDirs the ids of all its log directories
      * @param cleanShutdownEpoch the broker epoch of its last clean shutdown, -1 if that was not clean
      * @param has the last event of the metadata it has, 0 for nothing: it is sent what follows
-     * @param level the highest level of {@code ottla.version} it reads; 0 from a node of the first release, which reads 1
-     * @param logs the replicas whose logs it has found, all of them; empty if it does not say, as the first release
+     * @param level the highest level of {@code ottla.version} it reads
+     * @param logs the replicas whose logs it has found, all of them; empty if it does not say
      * @param logChanges how its logs differ from those of its last process; empty if it does not know, or that is too much to list
      * @param endpoints all its advertised addresses, if it has several
      * @param firstUser the user that its {@code --first-user} names
-     * @param clusterId the cluster of its folders; empty from an older version
+     * @param clusterId the cluster of its folders
      * @param brokerless the roles of a node without a broker; empty for a broker
      */
     public record RegisterBroker(
@@ -375,7 +375,7 @@ public final class Controller {
      */
     public record ReplicaFailed(int brokerId, UUID incarnation, Uuid topicId, int partition) implements Notice {}
 
-    /** The leaders of mirrored or freezing partitions ask to store their state. Sent only at level 2. */
+    /** The leaders of mirrored or freezing partitions ask to store their state. */
     public record ReportMirrors(List<MirrorReport> reports) implements Notice {}
 
     /** A change that a leader wants. It applies only while the partition still has {@code partitionEpoch}. */
@@ -419,7 +419,7 @@ public final class Controller {
      * Asks for leaders of these partitions (KIP-460).
      *
      * @param reopenedBy the incarnation of a broker that has reopened its failed logs of these partitions and may lead
-     *     them again; the first release ignores it
+     *     them again
      */
     public record ElectLeaders(
             Election kind, List<PartitionName> partitions, Optional<UUID> reopenedBy, ActorRef<LeadersElected> replyTo)
@@ -506,7 +506,7 @@ public final class Controller {
         UNSAFE_DOWNGRADE
     }
 
-    /** Asks for the balancer's plan. Sent only to a controller that reads level 3. */
+    /** Asks for the balancer's plan. */
     public record DescribeBalance(ActorRef<BalanceDescribed> replyTo) implements Request {
         @Override
         public void refuse(Errors error, String why) {

@@ -7,7 +7,6 @@ import io.ottla.actors.metadata.security.ScramKeys;
 import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.TierPointer;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
@@ -85,10 +84,6 @@ public sealed interface TierChange {
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Mirror> mirror,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted)
             implements TierChange {
-        /** Versions before 0.4.0 send no origin. */
-        public Restore {
-            origin = Objects.requireNonNullElse(origin, List.of());
-        }
 
         /** The same from a kept tombstone. A tiered topic takes these folders over. */
         public Restore ofKept(Uuid id, List<String> folders) {
@@ -104,27 +99,27 @@ public sealed interface TierChange {
     /** What a restored mirror follows. It had all that its source had at {@code syncedAtMs}. */
     record Mirror(String link, Uuid sourceTopicId, long syncedAtMs) {}
 
-    /** Skips the ids and epochs that the metadata has forgotten, as a recovery does (safety rule D1). From level 5. */
+    /** Skips the ids and epochs that the metadata has forgotten, as a recovery does (safety rule D1). */
     record SkipAhead(long nowMs) implements TierChange {}
 
     /** Moves a pointer from this version to a newer manifest that the store has (safety rule T13). */
     record Adopt(Uuid topicId, int partition, long version, TierPointer found, int highestEpoch)
             implements TierChange {}
 
-    /** Says that the store has not worked for the broker for a while, or works again. From level 4. */
+    /** Says that the store has not worked for the broker for a while, or works again. */
     record ReportOutage(boolean lasts) implements TierChange {}
 
-    /** Makes a restored topic own these topic folders too. From level 4. */
+    /** Makes a restored topic own these topic folders too. */
     record TakeOver(Uuid topicId, List<String> folders) implements TierChange {}
 
-    /** Commits a manifest that was made anew from the objects, on top of the version before it. From level 4. */
+    /** Commits a manifest that was made anew from the objects, on top of the version before it. */
     record Repair(Uuid topicId, int partition, TierPointer repaired) implements TierChange {}
 
-    /** Says that a leader has not served in this epoch, because it needs the store for that and cannot use it. From level 4. */
+    /** Says that a leader has not served in this epoch, because it needs the store for that and cannot use it. */
     record GiveWay(Uuid topicId, int partition, int leaderEpoch) implements TierChange {}
 
     /**
-     * Gives a topic another copy or none, if it still has the copy {@code from}. That one is kept. From level 5.
+     * Gives a topic another copy or none, if it still has the copy {@code from}. That one is kept.
      *
      * @param leaderEpoch in which the asking broker leads the partition; empty for an operator's command
      * @param forgotten whether that copy has records which the log and the metadata have forgotten. From level 6
@@ -138,7 +133,7 @@ public sealed interface TierChange {
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forgotten)
             implements TierChange {}
 
-    /** Says that the replicas in sync have what a partition was to load. From level 5. */
+    /** Says that the replicas in sync have what a partition was to load. */
     record Loaded(Uuid topicId, int partition, int leaderEpoch) implements TierChange {}
 
     /** Has a leader load what its log lacks of a copy, in an epoch above the copy's (safety rule D6). From level 6. */
@@ -147,9 +142,9 @@ public sealed interface TierChange {
     /** Makes a folder of this cluster a kept copy, with the manifests that the metadata has forgotten. From level 6. */
     record Keep(Uuid id) implements TierChange {}
 
-    /** Lets the objects of a kept tombstone go. From level 5. */
+    /** Lets the objects of a kept tombstone go. */
     record Erase(Uuid id) implements TierChange {}
 
-    /** Adds a SCRAM credential, unless the user has one for this mechanism. From level 5. */
+    /** Adds a SCRAM credential, unless the user has one for this mechanism. */
     record RestoreUser(String name, String mechanism, ScramKeys keys) implements TierChange {}
 }

@@ -5,7 +5,7 @@ import io.ottla.actors.remote.NodeAddress;
 import java.util.List;
 
 /**
- * What one member sends to another in one interval, from level 3. It also is a heartbeat for the receiver's failure detector.
+ * What one member sends to another in one interval. It also is a heartbeat for the receiver's failure detector.
  *
  * @param fromUid the sender's incarnation
  * @param toUid the incarnation that it is meant for (safety rule M9)

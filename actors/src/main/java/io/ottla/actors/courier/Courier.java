@@ -19,11 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * Puts the periodic messages for one peer into one {@link Bundle}. An urgent message leaves at once and takes along those that
- * wait, so no heartbeat is delayed (safety rule M2). Messages travel alone until the courier is started and allowed to bundle.
+ * wait, so no heartbeat is delayed (safety rule M2). Messages travel alone until the courier is started.
  * There is one for each actor system. Thread-safe.
  */
 public final class Courier implements Extension {
@@ -39,7 +38,6 @@ public final class Courier implements Extension {
 
     private final ActorSystem<?> system;
     private final Outboxes<Address, Posted> outboxes = new Outboxes<>();
-    private volatile BooleanSupplier allowed = () -> false;
 
     private record Posted(ActorRef<?> to, ControlMessage message) {}
 
@@ -56,11 +54,6 @@ public final class Courier implements Extension {
     public void start() {
         system.systemActorOf(
                 CourierActor.create(this), ACTOR, DispatcherSelector.fromConfig("ottla.network-dispatcher"));
-    }
-
-    /** Sends bundles while every node of the cluster can read them. The condition must not block. */
-    public void bundleWhile(BooleanSupplier readable) {
-        allowed = readable;
     }
 
     /** Sends a message now. */
@@ -81,11 +74,10 @@ public final class Courier implements Extension {
 
     /** Sends the bundles that are due to these peers. Returns how many of them are in step. */
     int tick(Map<Address, Long> peers) {
-        Map<Address, Long> reading = allowed.getAsBoolean() ? peers : Map.of();
         List<Departure<Address, Posted>> due;
         int inStep;
         synchronized (outboxes) {
-            outboxes.peers(reading);
+            outboxes.peers(peers);
             due = outboxes.tick(nowMs());
             inStep = outboxes.inStep(nowMs());
         }

@@ -14,7 +14,7 @@ import java.util.UUID;
  * @param parts how many there are
  * @param bytes the piece
  * @param replyTo who waits for an answer; empty in answers
- * @param idle whether the answer may wait for the next bundle; false from an older version
+ * @param idle whether the answer may wait for the next bundle
  */
 @SuppressWarnings("ArrayRecordComponent") // sent and joined, never compared
 record Parcel(

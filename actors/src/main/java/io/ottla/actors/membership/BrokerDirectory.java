@@ -1,6 +1,6 @@
 package io.ottla.actors.membership;
 
-import io.ottla.actors.membership.state.BrokerlessEntry;
+import io.ottla.actors.membership.state.OlderNodes;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +17,7 @@ public interface BrokerDirectory {
 
     /** The cluster's level, once this node serves. */
     default int level() {
-        return BrokerlessEntry.LEVEL_UNKNOWN;
+        return OlderNodes.LEVEL_UNKNOWN;
     }
 
     /** Whether this node has served, and has heard no controller for the time of a stall (safety rule M11). */

@@ -106,9 +106,6 @@ final class Entering extends MembershipBehavior {
                 return this;
             }
             attempts.heard(new MemberAt(from.address(), from.uid()), from.members());
-            if (core.isBrokerless()) {
-                BrokerlessEntry.refusal(from.standing(), from.level()).ifPresent(core.outcome()::refuse);
-            }
             joining.heard(from.address(), news(from));
             return step();
         }
@@ -153,9 +150,7 @@ final class Entering extends MembershipBehavior {
         if (from.brokerless() && from.standing() == Standing.OUTSIDE) {
             return Heard.refusal(core.nowMs());
         }
-        Standing standing =
-                core.isBrokerless() ? BrokerlessEntry.standing(from.standing(), from.level()) : from.standing();
-        return Heard.answer(standing, from.voters(), core.nowMs());
+        return Heard.answer(from.standing(), from.voters(), core.nowMs());
     }
 
     private Behavior<Command> step() {

@@ -43,16 +43,13 @@ public final class Membership {
     private final DownedNodes downed;
     private final BrokenLinks links;
     private final NodeAddress address;
-    private final int firstNodes;
     private final PeerProbe probe;
     private final ClusterGate gate;
     private final CompletionStage<Admission> admitted;
     private final CompletionStage<@Nullable Void> entered;
 
-    private Membership(
-            ActorRef<Command> actor, Cluster cluster, int firstNodes, PeerProbe probe, MembershipCore.Outcome outcome) {
+    private Membership(ActorRef<Command> actor, Cluster cluster, PeerProbe probe, MembershipCore.Outcome outcome) {
         this.actor = actor;
-        this.firstNodes = firstNodes;
         this.probe = probe;
         this.gate = outcome.gate();
         this.cluster = cluster;
@@ -78,17 +75,12 @@ public final class Membership {
         Courier.get(system).start();
         ActorRef<Command> actor =
                 system.systemActorOf(create(settings, files, stored, probe, outcome), Wire.ACTOR, Props.empty());
-        return new Membership(actor, Cluster.get(system), settings.expected(), probe, outcome);
+        return new Membership(actor, Cluster.get(system), probe, outcome);
     }
 
     /** Whether the node with this folder has run beside others. It changes no file. */
     public static boolean hasHadPeers(Path folder) {
         return !new MembershipFiles(folder).members().isEmpty();
-    }
-
-    /** How many nodes begin the cluster together, if this node begins one; 0 if it only joins one. */
-    public int firstNodes() {
-        return firstNodes;
     }
 
     /** Where other nodes reach this one. */
@@ -170,7 +162,16 @@ public final class Membership {
             timers.startTimerWithFixedDelay(TICK, new MembershipProtocol.Tick(), TICK_EVERY);
             context.getSelf().tell(new MembershipProtocol.Tick());
             Checks checks = new Checks(core);
-            return core.belonging().isPresent() ? new Entering(core, checks) : new NotYetMember(core, checks);
+            if (core.belonging().isEmpty()) {
+                return new NotYetMember(core, checks);
+            }
+            return settings.unmigrated().isPresent()
+                    ? new BeforeMigration(
+                            core,
+                            checks,
+                            core.belonging().get(),
+                            settings.unmigrated().get())
+                    : new Entering(core, checks);
         }));
     }
 

@@ -18,6 +18,7 @@ import io.ottla.actors.membership.state.Standing;
 import io.ottla.actors.membership.state.Whereabouts;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.limits.Capability;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,7 @@ final class MembershipCore {
         this.rivals = stored.rivals();
         this.belonging = settings.belonging().or(this::founded);
         stored.grantedTo().ifPresent(to -> grants.restore(to, nowMs()));
-        belonging.ifPresent(this::admit);
+        belonging.filter(_ -> settings.unmigrated().isEmpty()).ifPresent(this::admit);
     }
 
     /** A founder that was stopped between its last agreement and the formatting of its folders. */
@@ -296,6 +297,7 @@ final class MembershipCore {
                 // A node that has left would list only itself, and the others would take that for their removal.
                 standing == Standing.UP && !cluster.isTerminated() ? membersWithSelf() : List.of(),
                 directory.level(),
+                Capability.NEWEST_LEVEL,
                 isBrokerless());
     }
 

@@ -19,7 +19,7 @@ final class MembershipProtocol {
 
     /** What counts only within one cluster (safety rule M9). Grants and pongs need no cluster id: they name a folder or an incarnation. */
     sealed interface WithinCluster extends Remote {
-        /** The sender's cluster; empty from an older version. */
+        /** The sender's cluster. */
         Optional<String> clusterId();
     }
 

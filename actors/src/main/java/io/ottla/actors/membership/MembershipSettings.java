@@ -1,5 +1,6 @@
 package io.ottla.actors.membership;
 
+import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.remote.NodeAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param belonging the cluster the folders belong to; empty if they are new, or have lost the journal
  * @param formerly the cluster and id that the log directories name, if the journal is lost. The node then only joins that cluster
  * @param listens whether a new node first listens for a cluster that has had a node at its address, and then begins none
+ * @param unmigrated the voters that the folders know of, if the folders do not show a level at which this version runs
  */
 public record MembershipSettings(
         Path folder,
@@ -23,7 +25,8 @@ public record MembershipSettings(
         Optional<Integer> wantedNodeId,
         Optional<Belonging> belonging,
         Optional<Belonging> formerly,
-        boolean listens) {
+        boolean listens,
+        Optional<KnownVoters> unmigrated) {
     public MembershipSettings {
         join = List.copyOf(join);
     }
@@ -35,7 +38,7 @@ public record MembershipSettings(
             int expected,
             Optional<Integer> wantedNodeId,
             Optional<Belonging> belonging) {
-        this(folder, join, expected, wantedNodeId, belonging, Optional.empty(), false);
+        this(folder, join, expected, wantedNodeId, belonging, Optional.empty(), false, Optional.empty());
     }
 
     /** The cluster and the number that a node's folders belong to. */

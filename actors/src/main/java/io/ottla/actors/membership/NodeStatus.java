@@ -2,9 +2,9 @@ package io.ottla.actors.membership;
 
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.membership.state.BootstrapView;
-import io.ottla.actors.membership.state.BrokerlessEntry;
 import io.ottla.actors.membership.state.Candidate;
 import io.ottla.actors.membership.state.MemberAt;
+import io.ottla.actors.membership.state.OlderNodes;
 import io.ottla.actors.membership.state.Proposal;
 import io.ottla.actors.membership.state.Standing;
 import io.ottla.actors.remote.NodeAddress;
@@ -23,7 +23,8 @@ import java.util.UUID;
  * @param standing where it stands
  * @param voters the newest voters it knows of
  * @param members the members of the cluster it is in, itself included; empty unless it is up
- * @param level the cluster's level, or {@link BrokerlessEntry#LEVEL_UNKNOWN}; 0 from the releases that read at most level 2
+ * @param level the cluster's level, or {@link OlderNodes#LEVEL_UNKNOWN}; 0 from 0.1.0 and older
+ * @param reads the highest level that it reads; 0 from 0.4.0 and older
  * @param brokerless whether it has no broker, and so never begins a membership
  */
 public record NodeStatus(
@@ -36,6 +37,7 @@ public record NodeStatus(
         Optional<KnownVoters> voters,
         List<MemberAt> members,
         int level,
+        int reads,
         boolean brokerless) {
     public NodeStatus {
         members = List.copyOf(members);
@@ -54,6 +56,11 @@ public record NodeStatus(
     /** The same as the rules of bootstrap see it. */
     BootstrapView view() {
         return new BootstrapView(self, pending, clusterId);
+    }
+
+    /** The same as {@link OlderNodes} sees it. */
+    OlderNodes.Answer answer(long nowMs) {
+        return new OlderNodes.Answer(address(), nodeId, reads, level, nowMs);
     }
 
     /** Whether it is up in a cluster that does not have this incarnation. A node that has just left lists no members, and says nothing. */

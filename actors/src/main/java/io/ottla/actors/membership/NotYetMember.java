@@ -8,6 +8,7 @@ import io.ottla.actors.membership.state.Bootstrap;
 import io.ottla.actors.membership.state.BootstrapStep;
 import io.ottla.actors.membership.state.BootstrapView;
 import io.ottla.actors.membership.state.Candidate;
+import io.ottla.actors.membership.state.OlderNodes;
 import io.ottla.actors.membership.state.Proposal;
 import io.ottla.actors.membership.state.ProposedMember;
 import io.ottla.actors.membership.state.Standing;
@@ -30,6 +31,7 @@ final class NotYetMember extends MembershipBehavior {
     private static final long LISTEN_MS = ActiveMember.LOOK_FOR_STRANGERS.toMillis() + 2_000;
 
     private final Map<NodeAddress, HeardStatus> heard = new HashMap<>();
+    private final OlderNodes olderNodes;
     private boolean writing;
 
     /** The node begins no cluster before this time. It never does once it has been refused. */
@@ -37,6 +39,7 @@ final class NotYetMember extends MembershipBehavior {
 
     NotYetMember(MembershipCore core, Checks checks) {
         super(core, checks);
+        olderNodes = new OlderNodes(core.nowMs());
         listensUntilMs = core.nowMs() + (core.settings().listens() ? LISTEN_MS : 0);
     }
 
@@ -72,6 +75,7 @@ final class NotYetMember extends MembershipBehavior {
         }
         if (heard.size() < HEARD_MAX && !from.address().equals(core.self().address()) && !isStranger(from)) {
             heard.put(from.address(), new HeardStatus(from, core.nowMs()));
+            olderNodes.heard(from.answer(core.nowMs()));
         }
         return decide();
     }
@@ -144,7 +148,7 @@ final class NotYetMember extends MembershipBehavior {
                     .refuse("the log directories belong to cluster " + clusterId
                             + ", but --join names nodes of cluster " + named.get(0)
                             + ": name nodes of the first, or choose empty folders with --data and log.dirs");
-        } else {
+        } else if (!meetsOlderNodes()) {
             askAdmission(
                     clusterId,
                     "the metadata journal " + core.settings().folder() + " is missing, and no member of cluster "
@@ -155,6 +159,9 @@ final class NotYetMember extends MembershipBehavior {
     }
 
     private Behavior<Command> act(BootstrapStep step) {
+        if (meetsOlderNodes()) {
+            return this;
+        }
         if (step instanceof BootstrapStep.Hold hold) {
             // What a node begins alone it need not agree on.
             boolean alone = hold.proposal().members().size() == 1;
@@ -172,6 +179,16 @@ final class NotYetMember extends MembershipBehavior {
             core.waitsFor(await.why() + silent());
         }
         return this;
+    }
+
+    private boolean meetsOlderNodes() {
+        OlderNodes.Verdict verdict = olderNodes.ofNewNode(core.nowMs());
+        switch (verdict) {
+            case OlderNodes.Proceed _ -> {}
+            case OlderNodes.Await(String why) -> core.waitsFor(why);
+            case OlderNodes.Refuse(String why) -> core.outcome().refuse(why);
+        }
+        return !(verdict instanceof OlderNodes.Proceed);
     }
 
     private void save(MembershipFiles.Bootstrapped next) {

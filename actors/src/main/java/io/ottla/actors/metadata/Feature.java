@@ -16,11 +16,11 @@ public enum Feature {
     /** Tools read it as the version of the cluster; the form of our own metadata does not depend on it. */
     METADATA_VERSION("metadata.version", 7, 33),
     /**
-     * The forms in which nodes write metadata and talk to each other: the cluster's level. A version reads
-     * every level up to its own. The operator raises it when the last node is upgraded, and from then on there is no way back.
+     * The forms in which nodes write metadata and talk to each other: the cluster's level. A version runs
+     * at its own level and at that of the release before. The operator raises it when the last node is upgraded, and from then on there is no way back.
      * {@link Capability} lists what each level allows.
      */
-    OTTLA_VERSION("ottla.version", 1, 6),
+    OTTLA_VERSION("ottla.version", Capability.OLDEST_LEVEL, Capability.NEWEST_LEVEL),
     /** Share groups (KIP-932), and from 2 on their dead-letter queues (KIP-1191). */
     SHARE_VERSION("share.version", 0, 2),
     /** Streams groups (KIP-1071). */
@@ -58,29 +58,17 @@ public enum Feature {
         return max;
     }
 
+    /** The level of {@link #OTTLA_VERSION} that the metadata has stored. It is below {@link Capability#OLDEST_LEVEL} until the migration. */
+    public static int storedLevel(MetadataImage image) {
+        return Math.max(1, image.features().getOrDefault(OTTLA_VERSION.key, 1));
+    }
+
     /** The level the cluster has. */
     public int level(MetadataImage image) {
         Integer set = image.features().get(key);
         if (this == OTTLA_VERSION) {
             return set == null ? min : Math.max(min, set);
         }
-        if (!isOffered(image)) {
-            return 0;
-        }
         return set == null ? max : set;
-    }
-
-    /** Whether the cluster's level allows the feature. Below it, the feature is off and is not advertised. */
-    public boolean isOffered(MetadataImage image) {
-        return OTTLA_VERSION.level(image) >= neededLevel();
-    }
-
-    /** The lowest level of {@link #OTTLA_VERSION} at which a cluster offers the feature. */
-    public int neededLevel() {
-        return switch (this) {
-            case SHARE_VERSION -> Capability.SHARE_GROUPS.level();
-            case STREAMS_VERSION -> Capability.STREAMS_GROUPS.level();
-            default -> OTTLA_VERSION.min;
-        };
     }
 }

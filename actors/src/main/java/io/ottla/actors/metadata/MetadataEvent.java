@@ -52,7 +52,7 @@ public sealed interface MetadataEvent {
      * @param control where other nodes reach it
      * @param quorumDirectoryId the folder of its part of the metadata journal
      * @param logDirs the ids of its log directories
-     * @param endpoints all its advertised addresses, if it has several; the first release ignores them
+     * @param endpoints all its advertised addresses, if it has several
      */
     record BrokerRegistered(
             int id,
@@ -86,7 +86,7 @@ public sealed interface MetadataEvent {
         }
     }
 
-    /** A process of a node without a broker registered. The events about brokers apply to it too. Written only at level 3. */
+    /** A process of a node without a broker registered. The events about brokers apply to it too. */
     record BrokerlessRegistered(BrokerRegistered process, List<String> roles) implements MetadataEvent {}
 
     /** A broker has caught up and serves. */
@@ -125,11 +125,11 @@ public sealed interface MetadataEvent {
      * @param replicas the assigned brokers
      * @param addingReplicas those of them that a reassignment adds
      * @param removingReplicas those of them that a reassignment removes
-     * @param emptied those of them whose copy was lost; only written where all nodes read level 2 of {@code ottla.version}
+     * @param emptied those of them whose copy was lost
      * @param copies how many replicas an operator gave it, where that is another number than its topic's, 0 for the topic's;
      *     only written at that level, too
-     * @param mover who began its reassignment; it ends with that. Only written at level 3
-     * @param pinned whether an operator has placed it; only written at level 3
+     * @param mover who began its reassignment; it ends with that
+     * @param pinned whether an operator has placed it
      * @param crashed the members of the ELR that have crashed with a forced log; only written at level 6
      */
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
@@ -173,7 +173,7 @@ public sealed interface MetadataEvent {
     /** A topic is to have another number of copies, whatever the brokers there are allow at the moment (safety rule C7). */
     record ReplicationFactorChanged(Uuid topicId, int replicationFactor) implements MetadataEvent {}
 
-    /** A topic's mirror state has changed, and with it the listed partitions. Written only at level 2. */
+    /** A topic's mirror state has changed, and with it the listed partitions. */
     record MirrorChanged(
             Uuid topicId, String link, Uuid sourceTopicId, MirrorImage.State state, List<MirrorPartitionChange> changes)
             implements MetadataEvent {}
@@ -185,24 +185,23 @@ public sealed interface MetadataEvent {
     record FeatureChanged(String name, int level) implements MetadataEvent {}
 
     /**
-     * The cluster has another level of {@link Feature#OTTLA_VERSION}. An event of its own: a node of the first release cannot
-     * read it, and so cannot go on with metadata that it would misunderstand.
+     * The cluster has another level of {@link Feature#OTTLA_VERSION}. A version that does not read that level refuses this event.
      */
     record ClusterLevelRaised(int level) implements MetadataEvent {}
 
-    /** The leader epoch of every partition rises by this number. Written only at level 2. */
+    /** The leader epoch of every partition rises by this number. */
     record LeaderEpochsSkipped(int count) implements MetadataEvent {}
 
     /** A setting has a new value, or none. */
     record ConfigChanged(ConfigResource resource, String name, Optional<String> value) implements MetadataEvent {}
 
-    /** A user, a token, a quota or an ACL has changed. Written only at level 2. */
+    /** A user, a token, a quota or an ACL has changed. */
     record SecurityChanged(SecurityEvent change) implements MetadataEvent {}
 
-    /** The metadata of tiered storage has changed. Partition epochs stay as they are. Written only at level 3. */
+    /** The metadata of tiered storage has changed. Partition epochs stay as they are. */
     record TiersChanged(List<TierEvent> changes) implements MetadataEvent {}
 
-    /** The partitions of a topic that are listed get this leader epoch, which is above theirs. Written only at level 3. */
+    /** The partitions of a topic that are listed get this leader epoch, which is above theirs. */
     record LeaderEpochRaised(Uuid topicId, List<Integer> partitions, int leaderEpoch) implements MetadataEvent {}
 
     /** All producer ids below this one have been handed out. */

@@ -37,6 +37,9 @@ public record MetadataImage(
         SecurityImage security,
         TiersImage tiers) {
 
+    /** The name under which the journal stores the metadata. */
+    public static final String PERSISTENCE_ID = "controller";
+
     /** Before the first event. */
     public static final MetadataImage EMPTY = new MetadataImage(
             0,

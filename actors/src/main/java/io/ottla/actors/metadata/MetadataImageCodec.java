@@ -56,7 +56,7 @@ public final class MetadataImageCodec {
     /** The bytes of an image. */
     public static byte[] encode(MetadataImage image) {
         Stored stored = new Stored(
-                Feature.OTTLA_VERSION.level(image),
+                Feature.storedLevel(image),
                 image.sequenceNr(),
                 image.controllerId(),
                 image.controllerEpoch(),

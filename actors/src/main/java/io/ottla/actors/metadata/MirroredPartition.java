@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param closingEpoch the first leader epoch of the failover, -1 before it
  * @param end where mirroring ended (safety rule L10)
  * @param frozen who has made the partition read-only, and where it ends
- * @param firstCopy whether it has yet to catch up with its source; never set below level 4
+ * @param firstCopy whether it has yet to catch up with its source
  */
 public record MirroredPartition(
         long syncedAtMs,

@@ -1,6 +1,6 @@
 package io.ottla.actors.metadata;
 
-/** Who began a reassignment. The names are stored, from level 3 of {@code ottla.version} on. */
+/** Who began a reassignment. The names are stored. */
 public enum Mover {
     /** An operator, whose own throttle settings apply. */
     OPERATOR,

@@ -43,7 +43,6 @@ import io.ottla.actors.remote.DroppedMessages;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
-import io.ottla.limits.Capability;
 import io.ottla.limits.HeapAccount;
 import io.ottla.limits.Tally;
 import java.time.Clock;
@@ -143,7 +142,6 @@ public final class BrokerNode<C extends Coordination> {
                 new KnownAddresses(metadata, serving, () -> Uptime.ms() - contact.heardAtMs() > settings.stallMs());
         Silence.of(system).follow(settings::silenceMs);
         serve(membership, identity, nodes, controller);
-        Courier.get(system).bundleWhile(() -> metadata.image().allows(Capability.BUNDLES));
         PartitionRegistry partitions = new PartitionRegistry();
 
         QuorumJournal.get(system.classicSystem()).keepVotersBy(() -> voterRules(settings.get()));

@@ -25,12 +25,6 @@ final class ControllerContact {
     private final ClusterClock clock;
     private long epoch;
 
-    /**
-     * The epoch of the last controller whose heartbeat had no addressee but named this incarnation. Such a controller belongs to this
-     * cluster and runs an older version.
-     */
-    private long olderControllerEpoch = -1;
-
     private boolean silent;
     private volatile boolean ready;
     private volatile List<DamagedLog> damaged = List.of();
@@ -49,26 +43,19 @@ final class ControllerContact {
 
     /** Whether the heartbeat comes from this cluster's newest controller (safety rules C3, M9). */
     synchronized boolean accepts(Heartbeat heartbeat) {
-        if (heartbeat.to().isPresent()) {
-            return !cluster.isForeign(heartbeat.to().map(Addressee::clusterId)) && accepts(heartbeat.controllerEpoch());
-        }
-        boolean accepted = heartbeat.incarnation().equals(incarnation) && accepts(heartbeat.controllerEpoch());
-        if (accepted) {
-            olderControllerEpoch = heartbeat.controllerEpoch();
-        }
-        return accepted;
+        return heartbeat.to().filter(this::isOfThisCluster).isPresent() && accepts(heartbeat.controllerEpoch());
     }
 
-    /**
-     * Whether this cluster's newest controller sent the part to this process. A controller of an older version names no addressee, so its
-     * parts are accepted only after its heartbeat; it resends them then.
-     */
+    /** Whether this cluster's newest controller sent the part to this process. */
     synchronized boolean accepts(MetadataPart part) {
-        boolean meantForThis = part.to()
-                .map(to -> !cluster.isForeign(Optional.of(to.clusterId()))
-                        && to.incarnation().equals(incarnation))
-                .orElse(part.controllerEpoch() == olderControllerEpoch);
-        return meantForThis && accepts(part.controllerEpoch());
+        return part.to()
+                        .filter(to -> isOfThisCluster(to) && to.incarnation().equals(incarnation))
+                        .isPresent()
+                && accepts(part.controllerEpoch());
+    }
+
+    private boolean isOfThisCluster(Addressee to) {
+        return !cluster.isForeign(Optional.of(to.clusterId()));
     }
 
     /** Whether the newest controller's balancer sent it to this process. */

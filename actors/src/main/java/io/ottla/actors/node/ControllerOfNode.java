@@ -59,9 +59,9 @@ final class ControllerOfNode {
                 started);
         Behavior<Controller.Command> guardian = Behaviors.setup(context -> {
             vitals.over(VitalActor.CONTROLLER, context.getSelf());
-            return ControllerGuardian.create(host, decisions(started, membership, room), endNode);
+            return ControllerGuardian.create(host, decisions(started, room), endNode);
         });
-        // Older nodes find the controller at the path that Akka's typed singleton gives it.
+        // Nodes of 0.4.0 find the controller at the path that Akka's typed singleton gives it.
         String[] names = VitalActor.CONTROLLER.path().split("/", -1);
         ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
         ClusterSingletonManagerSettings singleton =
@@ -81,7 +81,7 @@ final class ControllerOfNode {
         return proxy;
     }
 
-    private static ControllerDecisions decisions(BrokerSettings settings, Membership membership, MetadataRoom room) {
+    private static ControllerDecisions decisions(BrokerSettings settings, MetadataRoom room) {
         ControllerDefaults defaults = new ControllerDefaults(
                 settings.getInt("num.partitions"),
                 settings.replicationFactor(),
@@ -93,6 +93,6 @@ final class ControllerOfNode {
                         settings.getLong(UpkeepSettings.ELECTION_WAIT)),
                 room,
                 Authorizers.userRules(settings));
-        return new ControllerDecisions(defaults, new SecureRandom(), membership.firstNodes());
+        return new ControllerDecisions(defaults, new SecureRandom());
     }
 }

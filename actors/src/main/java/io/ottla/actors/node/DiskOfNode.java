@@ -32,9 +32,6 @@ final class DiskOfNode implements AutoCloseable {
     /** A file system commits the fsyncs that wait at the same time together. After a failover, hundreds of logs need three each. */
     private static final int FLUSH_THREADS = 64;
 
-    /** The most logs whose notes one {@link #tend} migrates. Each takes three fsyncs, and a directory is tended about once a second. */
-    private static final int MIGRATIONS_AT_A_TIME = 10;
-
     private static final long IDLE_SECONDS = 10;
     private static final long LAST_WORK_SECONDS = 30;
 
@@ -65,6 +62,7 @@ final class DiskOfNode implements AutoCloseable {
         this.reclaims = pool("ottla-reclaim-" + number, WriteAheadLog.RECLAIMS_AT_ONCE, this::workFailed);
         this.reads = awaitedPool("ottla-read-" + number, READ_THREADS);
         this.writeBack = pool("ottla-write-back-" + number, 1, this::workFailed);
+        directory.writeAhead().start(WriteAheadLog.FILE_BYTES, reclaims);
         directory.leftOver().forEach(this::execute);
     }
 
@@ -126,17 +124,13 @@ final class DiskOfNode implements AutoCloseable {
         return new PartitionActor.DiskThreads(this::execute, flushes, rounds, writeBack);
     }
 
-    void startWriteAhead() {
-        directory.writeAhead().start(WriteAheadLog.FILE_BYTES, reclaims);
-    }
-
     /** The threads for reads that clients wait for. */
     Executor reads() {
         return reads;
     }
 
     /**
-     * Maintains the disk reserve, migrates the notes of a few logs, and looks at the time of fsyncs. Does nothing while the last run has
+     * Maintains the disk reserve, and looks at the time of fsyncs. Does nothing while the last run has
      * not ended, as on a hanging disk.
      */
     void tend() {
@@ -144,7 +138,6 @@ final class DiskOfNode implements AutoCloseable {
             disk.execute(() -> {
                 try {
                     directory.tendReserve();
-                    directory.migrateNotes(MIGRATIONS_AT_A_TIME);
                     work.timeFsyncs();
                 } finally {
                     tending.set(false);

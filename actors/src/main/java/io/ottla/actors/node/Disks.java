@@ -11,7 +11,6 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Recoveries;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.ReplicaLocation;
-import io.ottla.limits.Capability;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.directory.FoundFuture;
 import io.ottla.storage.directory.FoundLog;
@@ -406,17 +405,7 @@ public final class Disks implements AutoCloseable {
         return !absent.isEmpty() || disks.stream().anyMatch(DiskOfNode::hasFailed);
     }
 
-    /** Switches the directories to the file formats that the cluster's feature level allows. */
-    void followLevel(MetadataImage image) {
-        if (image.allows(Capability.LOG_NOTES)) {
-            disks.forEach(disk -> disk.directory().useLastingNames());
-        }
-        if (image.allows(Capability.WRITE_AHEAD_LOG)) {
-            disks.forEach(DiskOfNode::startWriteAhead);
-        }
-    }
-
-    /** Makes each directory maintain its disk reserve, and migrate the notes of a few logs. */
+    /** Makes each directory maintain its disk reserve. */
     void tend() {
         disks.forEach(DiskOfNode::tend);
     }

@@ -95,13 +95,7 @@ final class HeartbeatResponder {
             heartbeat.timeMs().ifPresent(contact.clock()::heard);
             contact.stuckVoters(heartbeat.stuckVoters());
         }
-        // A controller of an older version that names another incarnation may still be this cluster's. Registering
-        // again does no harm.
-        boolean concernsThisBroker = heartbeat
-                .to()
-                .map(to -> accepted && to.brokerId() == identity.nodeId())
-                .orElse(accepted || !heartbeat.incarnation().equals(identity.incarnation()));
-        if (concernsThisBroker) {
+        if (accepted && heartbeat.to().orElseThrow().brokerId() == identity.nodeId()) {
             node.accept(new NodeActor.HeartbeatSeen(heartbeat));
         }
     }

@@ -1,7 +1,7 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.membership.BrokerDirectory;
-import io.ottla.actors.membership.state.BrokerlessEntry;
+import io.ottla.actors.membership.state.OlderNodes;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataCache;
 import java.util.Collection;
@@ -25,7 +25,7 @@ final class KnownAddresses implements BrokerDirectory {
     public int level() {
         return serving.isDone() && !serving.isCompletedExceptionally()
                 ? Feature.OTTLA_VERSION.level(metadata.image())
-                : BrokerlessEntry.LEVEL_UNKNOWN;
+                : OlderNodes.LEVEL_UNKNOWN;
     }
 
     @Override

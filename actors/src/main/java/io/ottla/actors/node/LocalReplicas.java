@@ -134,7 +134,6 @@ final class LocalReplicas {
      */
     void update(MetadataImage image, MetadataUpdate update, boolean knowsThisProcess) {
         deleting.values().removeIf(leaving -> leaving.deleted().isDone());
-        parts.disks().followLevel(image);
         if (began && update instanceof MetadataUpdate.EventsCommitted committed) {
             apply(image, committed.events());
         } else if (began) {

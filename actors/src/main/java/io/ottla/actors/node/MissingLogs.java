@@ -18,7 +18,7 @@ final class MissingLogs {
     private enum State {
         /** The log may be in a directory that is absent. It is not created while this process runs. */
         ABSENT,
-        /** The controller would still elect the replica, because it runs an older version or has not learned of the loss. */
+        /** The controller would still elect the replica, because it has not learned of the loss. */
         COUNTED_ON,
         /** The controller knows of the loss. The log is created once the partition has a leader. */
         RELEASED

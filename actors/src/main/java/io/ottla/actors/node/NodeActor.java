@@ -8,13 +8,15 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.ottla.actors.checking.DamagedReplicas;
-import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.controller.BrokerLink;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumJournal;
+import io.ottla.actors.membership.state.OlderNodes;
 import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -256,7 +258,6 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
 
     private Behavior<Command> onBalancer(BalancerHeard heard) {
         if (heard.message() instanceof BrokerLink.AskLoad question) {
-            BalanceBoard.of(getContext().getSystem()).askedIn(question.controllerEpoch());
             load.asked(question);
             load.answerIfDue(image.sequenceNr(), replicas);
         } else if (heard.message() instanceof BrokerLink.PlaceReplicas place) {
@@ -282,12 +283,18 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     private Behavior<Command> onMetadata(MetadataArrived arrived) {
         if (arrived.update() instanceof MetadataUpdate.ImageLoaded loaded) {
             image = loaded.image();
+            if (refusesLevel()) {
+                return this;
+            }
             parts.settings().refresh(image);
             replicas.update(image, loaded, registered().isPresent());
             applied();
         } else if (arrived.update() instanceof MetadataUpdate.EventsCommitted committed) {
             Set<String> deleted = deletedTopics(committed);
             committed.events().forEach(this::replay);
+            if (refusesLevel()) {
+                return this;
+            }
             if (Changes.concernBrokerSettings(committed.events())) {
                 parts.settings().refresh(image);
             }
@@ -299,6 +306,19 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         }
         ControlledShutdown shutdown = leaving;
         return shutdown == null ? this : closeIfPossible(shutdown);
+    }
+
+    /** Only a controller of an older version registers a node below the oldest level. The node then opens no log (safety rule M15). */
+    private boolean refusesLevel() {
+        if (ClusterLevel.migrates(image) && registered().isPresent()) {
+            ending = true;
+            parts.serving()
+                    .completeExceptionally(
+                            new NodeRefusedException("an older version of Ottla runs the cluster at format level "
+                                    + Feature.storedLevel(image) + ": " + OlderNodes.REMEDY));
+            return true;
+        }
+        return false;
     }
 
     private void replay(MetadataEvent event) {

@@ -9,16 +9,12 @@ import io.ottla.storage.LogView;
 import io.ottla.storage.append.AppendResult;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One term as leader: follower progress, and the requests that wait for records to be committed. Every change ends in {@link #progressed},
  * which publishes the view before it answers those requests.
  */
 final class Leadership {
-    private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
-
     private static final short ACKS_ALL = -1;
 
     private final Replica replica;
@@ -30,7 +26,6 @@ final class Leadership {
     private LeaderState state;
     private long taken;
     private long electedAtOffset;
-    private boolean warnedOfRefusal;
 
     Leadership(Replica replica, ReplicaLog log, Partition.Lead lead) {
         PartitionImage partition = lead.partition();
@@ -219,15 +214,6 @@ final class Leadership {
     void answered(Partition.IsrAnswered answered) {
         if (state.answered(answered.change(), answered.error(), replica.uptimeMs())) {
             progressed();
-        }
-        if (answered.error() == Errors.INVALID_REQUEST
-                && !answered.change().includes(replica.nodeId())
-                && !warnedOfRefusal) {
-            warnedOfRefusal = true;
-            LOG.warn(
-                    "{}: the disk is full, but the controller is too old to take the leadership away;"
-                            + " writes fail until there is room or its node is upgraded",
-                    replica.handle().id());
         }
         if (answered.error() != Errors.NONE) {
             propose(state.proposeInsteadOf(answered.change(), replica.uptimeMs()));

@@ -30,7 +30,7 @@ public final class ClusterGate {
     /**
      * Whether a message names another cluster and must be dropped.
      *
-     * @param clusterId the cluster that it names; empty from older versions and from nodes without a cluster
+     * @param clusterId the cluster that it names; empty from nodes without a cluster
      */
     public boolean isForeign(Optional<String> clusterId) {
         if (clusterId.isEmpty() || own.isEmpty() || clusterId.equals(own)) {

@@ -33,7 +33,7 @@ class ClusterAuthorizerTest {
     private static final Caller ALICE = caller("User", "alice");
     private static final Resource ORDERS = Resource.topic("orders");
 
-    private MetadataImage image = MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(2));
+    private MetadataImage image = MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(5));
     private final Authorizer authorizer = authorizer(false, false);
 
     @Test
@@ -103,7 +103,7 @@ class ClusterAuthorizerTest {
     }
 
     private void compareWithScan(Random random, boolean allowByDefault) {
-        image = MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(2));
+        image = MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(5));
         List<String> names = List.of("a", "ab", "abc", "b", "ba", "*");
         List<Acl> all = new ArrayList<>();
         Authorizer caching = authorizer(allowByDefault, false);

@@ -57,7 +57,7 @@ class CourierTest {
 
     @Test
     void aHeldMessageArrivesBeforeTheUrgentOneThatFollowsIt() {
-        startCouriers(true);
+        startCouriers();
         TestProbe<Note> probe = second.createTestProbe();
         ActorRef<Note> there = ActorRefResolver.get(first.system())
                 .resolveActorRef(ActorRefResolver.get(second.system()).toSerializationFormat(probe.ref()));
@@ -74,7 +74,7 @@ class CourierTest {
                 .classicSystem()
                 .actorSelection("/system/cluster/heartbeatReceiver")
                 .tell(PoisonPill.getInstance(), akka.actor.ActorRef.noSender());
-        startCouriers(true);
+        startCouriers();
         Queue<Note> arrived = new ConcurrentLinkedQueue<>();
         ActorRef<Note> there = collector(arrived);
 
@@ -88,18 +88,8 @@ class CourierTest {
     }
 
     @Test
-    void belowLevelThreeAkkasOwnHeartbeatsFindAMemberThatIsGone() {
-        startCouriers(false);
-        await(() -> watches(first, second) && isAvailable(second));
-
-        assertThat(courier(first).hold(collector(new ConcurrentLinkedQueue<>()), new Note("held")))
-                .isFalse();
-        endAndAwaitUnreachable();
-    }
-
-    @Test
     void aMemberWhoseBundlesEndIsUnreachable() {
-        startCouriers(true);
+        startCouriers();
         ActorRef<Note> there = collector(new ConcurrentLinkedQueue<>());
         await(() -> courier(first).hold(there, new Note("held")) && watches(first, second));
 
@@ -126,11 +116,10 @@ class CourierTest {
     }
 
     /** The second node is up only after gossip. */
-    private void startCouriers(boolean bundles) {
+    private void startCouriers() {
         Address founder = cluster(first).selfAddress();
         for (ActorTestKit node : List.of(first, second)) {
             courier(node).start();
-            courier(node).bundleWhile(() -> bundles);
             cluster(node).join(founder);
             await(() -> cluster(node).selfMember().status().equals(MemberStatus.up()));
         }

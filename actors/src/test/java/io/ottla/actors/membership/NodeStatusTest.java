@@ -35,7 +35,8 @@ class NodeStatusTest {
                 Standing.UP,
                 Optional.empty(),
                 members,
-                3,
+                6,
+                6,
                 false);
     }
 }

@@ -205,7 +205,8 @@ class StrangersTest {
     }
 
     private MembershipSettings listening() {
-        return new MembershipSettings(root, List.of(), 1, Optional.of(1), Optional.empty(), Optional.empty(), true);
+        return new MembershipSettings(
+                root, List.of(), 1, Optional.of(1), Optional.empty(), Optional.empty(), true, Optional.empty());
     }
 
     @Test
@@ -321,7 +322,8 @@ class StrangersTest {
                 Standing.OUTSIDE,
                 Optional.empty(),
                 List.of(),
-                3,
+                6,
+                6,
                 false);
     }
 
@@ -341,7 +343,8 @@ class StrangersTest {
                 Standing.UP,
                 Optional.of(new KnownVoters(9, 9, List.of(new VoterAt(STRANGERS_NUMBER, folder, address)))),
                 List.of(new MemberAt(address, uid)),
-                3,
+                6,
+                6,
                 false);
     }
 

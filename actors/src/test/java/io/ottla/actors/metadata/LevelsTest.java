@@ -51,10 +51,15 @@ class LevelsTest {
     @Test
     void aClusterHasACapabilityFromItsLevelOn() {
         assertThat(Capability.values()).allSatisfy(capability -> {
-            assertThat(at(capability.level() - 1).allows(capability)).isFalse();
+            assertThat(capability.isAllowedAt(capability.level() - 1)).isFalse();
             assertThat(at(capability.level()).allows(capability)).isTrue();
             assertThat(at(Feature.OTTLA_VERSION.max()).allows(capability)).isTrue();
         });
+    }
+
+    @Test
+    void aReleaseRunsAtItsOwnLevelAndAtTheOneBefore() {
+        assertThat(Feature.OTTLA_VERSION.min()).isEqualTo(Feature.OTTLA_VERSION.max() - 1);
     }
 
     @Test
@@ -62,7 +67,8 @@ class LevelsTest {
         List<String> found = new ArrayList<>();
         for (Path file : mainSources()) {
             String source = Files.readString(file);
-            if (source.contains("evel") || source.contains("LEVEL") || source.contains("ottla.version")) {
+            if (!file.endsWith("Capability.java")
+                    && (source.contains("evel") || source.contains("LEVEL") || source.contains("ottla.version"))) {
                 BARE_LEVEL.matcher(source).results().forEach(match -> found.add(file + ": " + match.group()));
             }
         }
@@ -119,35 +125,6 @@ class LevelsTest {
                 "[one key for all records](backup.md#the-key) in the store, and cheaper rounds of the backup";
             case STRICTER_CONTRACTS -> "[contracts](data-contracts.md) that demand formats or the newest versions";
             case SAFE_STARTS -> "[safe starts](runbooks/recovery.md#restore-a-backup) from older folders";
-            case SECURITY -> "SCRAM users, delegation tokens, ACLs and quotas";
-            case LINKS -> "links";
-            case REPLICA_DETAILS -> "a replica count for each partition, and the repair of damaged replicas";
-            case SKIPPED_EPOCHS -> "new leader epochs after `cluster recover`";
-            case STANDARD_SCHEMAS -> "Confluent's guids and inheritance in the [Schema Registry](schema-registry.md)";
-            case BALANCER -> "the [balancer's](balancing.md) moves and pins";
-            case MOVE_THROTTLE -> "a throttle for an operator's moves";
-            case SHARE_GROUPS -> "[share groups](queues.md)";
-            case STREAMS_GROUPS -> "[streams groups](streams-groups.md)";
-            case TIERED_STORAGE -> "[tiered storage](tiered-storage.md)";
-            case RAISED_EPOCHS -> "new leader epochs for a recreated topic";
-            case BROKERLESS_NODES -> "nodes without a broker";
-            case SECRET_REPLACEMENT -> "replacing the cluster's secret, unless all nodes read this level";
-            case BUNDLES -> "bundled messages between nodes";
-            case WRITE_AHEAD_LOG -> "the [write-ahead log](durability.md#what-it-costs)";
-            case TOKEN_GROUPS -> "[groups from tokens](security/tokens.md#groups)";
-            case STORED_LEASES -> "[stored leases, delays and counts](reference/queues.md#below-level-4) of queues";
-            case TIER_REPAIR ->
-                "[`tier repair` and `tier take-over`](tier-restore.md), and the hand-over of a leader that is cut off from the store";
-            case FIRST_COPY -> "a mirror's [first copy](mirror.md#the-first-copy) that skips expired records";
-            case LOG_REPORTS -> "elections that compare the replicas' logs, unless all brokers read this level";
-            case LOG_NOTES -> "[lasting names](formats.md#log-directories) for the files of a log";
-            case USER_RECEIPTS -> "[receipts](security/tokens.md#where-groups-apply) that outlast a change of groups";
-            case LEADER_STREAMS -> "several [streams to each leader](internals/threads.md), after a restart";
-            case RESTORE_ORIGINS ->
-                "the origin of a restored topic, and new leader epochs after `tier restore --in-place`";
-            case CONTRACTS -> "[data contracts](data-contracts.md)";
-            case LINK_WATCH ->
-                "a link's [accepted losses](reference/links.md#after-a-promote), skipped gaps and deadlines of promotes";
             case SIGNED_CONNECTORS -> "[signed connectors](security/http.md#connectors)";
             case REPLICATED_DEFAULTS -> "[three replicas by default](durability.md#replicas), two of them in sync";
             case DURABLE_ELIGIBILITY ->
@@ -155,8 +132,6 @@ class LevelsTest {
             case GUARDED_DEAD_LETTERS -> "whole [dead letters](reference/queues.md#dead-letters) under ACLs";
             case STREAM_POSITIONS -> "short [positions](rest-proxy.md#positions-and-gaps) of streams over HTTP";
             case OLD_PASSWORDS -> "[old passwords](security/authentication.md#changing-a-password) that stay valid";
-            case BACKUP -> "the [backup](backup.md)";
-            case SHARE_STATE_CHANGES -> "queues whose work for a job does not grow with their delays and leases";
         };
     }
 }

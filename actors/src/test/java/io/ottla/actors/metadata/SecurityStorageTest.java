@@ -46,7 +46,7 @@ class SecurityStorageTest {
     @Test
     void everyEventSurvivesTheJournalAndASnapshot() {
         MetadataEventSerializer serializer = new MetadataEventSerializer();
-        MetadataImage image = MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(2));
+        MetadataImage image = MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(5));
         for (SecurityEvent change : EVENTS) {
             MetadataEvent event = new MetadataEvent.SecurityChanged(change);
             assertThat(serializer.fromBinary(serializer.toBinary(event))).isEqualTo(event);

@@ -3,6 +3,7 @@ package io.ottla.actors.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.actors.controller.BrokerLink.Addressee;
 import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.time.ClusterClock;
@@ -36,6 +37,16 @@ class ControllerContactTest {
     }
 
     private static Heartbeat heartbeat(long epoch) {
-        return new Heartbeat(epoch, 2, PROCESS, 1, false, 0, Optional.empty(), Optional.empty(), List.of(), null);
+        return new Heartbeat(
+                epoch,
+                2,
+                PROCESS,
+                1,
+                false,
+                0,
+                Optional.of(new Addressee("cluster", 1, PROCESS)),
+                Optional.empty(),
+                List.of(),
+                null);
     }
 }

@@ -3,9 +3,6 @@ package io.ottla.actors.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.metadata.MetadataEvent;
-import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.storage.Fixture;
 import io.ottla.storage.FlushTicket;
 import io.ottla.storage.LogDirectoryOptions;
@@ -25,8 +22,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class DisksTest {
     private static final Uuid ORDERS = new Uuid(7, 7);
@@ -110,10 +105,8 @@ class DisksTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {3, 4})
-    void writeAheadLogsNeedLevelFour(int level) {
-        disks.followLevel(MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(level)));
+    @Test
+    void aDurableLogUsesTheWriteAheadLog() {
         PartitionLog log =
                 Fixture.open(first, LogConfig.builder().flushMessages(1).build());
 
@@ -124,23 +117,7 @@ class DisksTest {
             log.flushed(ticket);
         }
 
-        assertThat(Files.exists(a.resolve("write-ahead-0"))).isEqualTo(level == 4);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {4, 5})
-    void notesAreMigratedFromLevelFive(int level) {
-        PartitionLog log = Fixture.open(first, Fixture.SMALL);
-        while (log.view().segmentBytes().size() < 2) {
-            Fixture.append(log, Fixture.batch("value"));
-        }
-
-        disks.followLevel(MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(level)));
-        disks.tend();
-        assertThat(disks.measure()).succeedsWithin(Duration.ofSeconds(30));
-
-        assertThat(Files.exists(log.directory().resolve("log-notes"))).isEqualTo(level == 5);
-        assertThat(Files.exists(log.directory().resolve("sealed-segments.tmp"))).isEqualTo(level == 4);
+        assertThat(Files.exists(a.resolve("write-ahead-0"))).isTrue();
     }
 
     private LogDirectory place(int partition) {

@@ -25,8 +25,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class FailedReplicasTest {
     private static final Uuid ORDERS = new Uuid(7, 7);
@@ -153,13 +151,11 @@ class FailedReplicasTest {
         assertThat(told).isEmpty();
     }
 
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2})
-    void theControllerElectsTheOnlyReplicaOnceItHasReopenedItsLog(int level) {
+    @Test
+    void theControllerElectsTheOnlyReplicaOnceItHasReopenedItsLog() {
         MetadataImage serving = MetadataReplay.replay(
                 image,
                 List.of(
-                        new MetadataEvent.ClusterLevelRaised(level),
                         new MetadataEvent.BrokerRegistered(
                                 1,
                                 identity.incarnation(),

@@ -83,12 +83,10 @@ class HeartbeatResponderTest {
     }
 
     @Test
-    void anOlderControllerIsAnsweredOnlyIfItKnowsThisProcess() {
-        responder.run(heartbeat(99, Optional.empty(), 3, UUID.randomUUID()));
-        assertThat(answers.hasMessages()).isFalse();
-
+    void aHeartbeatWithoutAnAddresseeIsNotAnswered() {
         responder.run(heartbeat(5, Optional.empty(), 1, IDENTITY.incarnation()));
-        assertThat(answers.hasMessages()).isTrue();
+
+        assertThat(answers.hasMessages()).isFalse();
     }
 
     @Test

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
-import io.ottla.actors.controller.BrokerLink;
 import io.ottla.actors.controller.BrokerLink.Addressee;
 import io.ottla.actors.controller.BrokerLink.Content;
-import io.ottla.actors.controller.BrokerLink.Heartbeat;
 import io.ottla.actors.controller.BrokerLink.MetadataPart;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.metadata.MetadataEvent;
@@ -176,27 +174,6 @@ class MetadataReceiverTest {
         send(events(5, 3, 10));
 
         assertThat(updates).hasSize(2).endsWith(new MetadataUpdate.EventsCommitted(5, 3, List.of(event(10))));
-    }
-
-    @Test
-    void anOlderControllersMetadataCountsOnceItsHeartbeatHasNamedThisProcess() {
-        TestInbox<BrokerLink.HeartbeatAnswer> answers = TestInbox.create();
-        assertThat(contact.accepts(new Heartbeat(
-                        5,
-                        2,
-                        IDENTITY.incarnation(),
-                        1,
-                        true,
-                        0,
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        answers.getRef())))
-                .isTrue();
-
-        receiver.run(image(5, 3));
-
-        assertThat(updates).containsExactly(new MetadataUpdate.ImageLoaded(5, imageAt(3)));
     }
 
     private void send(MetadataPart part) {

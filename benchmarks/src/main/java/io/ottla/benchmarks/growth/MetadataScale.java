@@ -266,7 +266,11 @@ public final class MetadataScale {
                                                 incarnation,
                                                 image.sequenceNr(),
                                                 true,
-                                                Feature.OTTLA_VERSION.max()));
+                                                Feature.OTTLA_VERSION.max(),
+                                                heartbeat.to(),
+                                                List.of(),
+                                                Optional.empty(),
+                                                Optional.empty()));
                                 return Behaviors.same();
                             })
                             .build(),

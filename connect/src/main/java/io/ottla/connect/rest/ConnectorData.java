@@ -101,7 +101,7 @@ final class ConnectorData {
     }
 
     /**
-     * A task's status may be late, so heartbeats must confirm the end. Nodes of 0.1.0 show it only by the status. A standby has the
+     * A task's status may be late, so heartbeats must confirm the end. A standby has the
      * heartbeats and statuses of another cluster's nodes.
      */
     private static boolean tasksHaveEnded(Coordinator coordinator, StoredConnector connector) {

@@ -32,7 +32,7 @@ public final class Placement {
     private final Map<Unit, Long> restarts = new HashMap<>();
     private final Map<String, GenerationGate.Outlook> outlooks = new HashMap<>();
 
-    /** The connectors that each node cannot run. Nodes of earlier releases name none. */
+    /** The connectors that each node cannot run. */
     private final Map<String, Set<String>> lacks = new HashMap<>();
 
     /** The same for the nodes that took part in the last round. */
@@ -97,7 +97,7 @@ public final class Placement {
         return !lacks.getOrDefault(node, Set.of()).contains(connector);
     }
 
-    /** The outlooks of the other live nodes. Nodes of 0.1.0 send none. */
+    /** The outlooks of the other live nodes. */
     public synchronized List<GenerationGate.Outlook> outlooks() {
         return outlooks.entrySet().stream()
                 .filter(node -> !node.getKey().equals(self) && liveness.isLive(node.getKey()))
@@ -176,11 +176,6 @@ public final class Placement {
         return liveness.isLive(node);
     }
 
-    /** Whether a live node runs a release that names nodes by their addresses. */
-    synchronized boolean hasEarlierRelease() {
-        return !liveness.live().stream().allMatch(NodeName::isUnique);
-    }
-
     /** Whether no unit has an owner record. */
     public synchronized boolean isEmpty() {
         return owners.isEmpty();
@@ -201,9 +196,7 @@ public final class Placement {
             }
         });
         if (liveness.nextRound() > LISTENING_ROUNDS) {
-            List<String> nodes = liveness.active().stream()
-                    .filter(node -> !mayBeShared(node))
-                    .toList();
+            List<String> nodes = List.copyOf(liveness.active());
             if (nodes.indexOf(self) == 0) {
                 place(units.stream().filter(Unit::hasTask).toList(), nodes, entries);
                 place(units.stream().filter(unit -> !unit.hasTask()).toList(), nodes, entries);
@@ -213,17 +206,6 @@ public final class Placement {
                     nodes.stream().collect(Collectors.toMap(node -> node, node -> lacks.getOrDefault(node, Set.of())));
         }
         return entries;
-    }
-
-    /**
-     * Whether the name is the address of an earlier release, and a newer node has that address too. Then more nodes may go by it, and
-     * each would run its units.
-     */
-    private boolean mayBeShared(String node) {
-        return !NodeName.isUnique(node)
-                && liveness.live().stream()
-                        .anyMatch(other -> NodeName.isUnique(other)
-                                && NodeName.address(other).equals(node));
     }
 
     private void heard(String node, JsonNode heartbeat) {
@@ -257,13 +239,12 @@ public final class Placement {
     }
 
     private void place(List<Unit> units, List<String> nodes, List<Entry> entries) {
-        List<String> shared = liveness.live().stream().filter(this::mayBeShared).toList();
         Spread spread = new Spread(nodes, this::canRun);
         for (Unit unit : units) {
             Owner owner = owners.get(unit);
             if (owner == null || !liveness.isLive(owner.node())) {
                 spread.orphan(unit);
-            } else if (shared.contains(owner.next()) || spread.hasBetterThan(owner.next(), unit)) {
+            } else if (spread.hasBetterThan(owner.next(), unit)) {
                 spread.misplaced(unit, owner.node());
             } else {
                 spread.owned(unit, owner.node(), owner.next());

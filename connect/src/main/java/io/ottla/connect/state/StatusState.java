@@ -72,8 +72,7 @@ public final class StatusState {
     /** The records that publish this node's statuses, and delete those of ended units and expired nodes. */
     public synchronized List<Entry> updates(String self, Map<Unit, Status> local, Placement placement, long nowMs) {
         List<Entry> entries = new ArrayList<>();
-        // Earlier releases delete a status whose worker_id is not the name of a live node.
-        String workerId = placement.hasEarlierRelease() ? self : NodeName.address(self);
+        String workerId = NodeName.address(self);
         local.forEach((unit, current) -> {
             Status status = current.lasting();
             boolean published = reported(unit, Optional.of(self))

@@ -122,43 +122,6 @@ class PlacementSimulation {
         assertThat(running(List.of(a, b))).containsExactlyInAnyOrderElementsOf(units);
     }
 
-    /** A node whose name is an address acts as 0.2.0 does. */
-    @Test
-    void eachUnitRunsOnceBesideEarlierReleasesThatShareOneAddress() {
-        String address = "127.0.0.1:8080";
-        List<Node> nodes = new ArrayList<>(List.of(new Node(address), new Node(address), new Node(address)));
-        run(nodes, 20);
-        assertThat(running(nodes)).hasSize(3 * units.size());
-
-        for (int id = 0; id < 3; id++) {
-            log.add(nodes.get(id).view.leave());
-            nodes.set(id, new Node(NodeName.of("cluster", id, "first", address)));
-            run(nodes, 20);
-            assertThat(running(nodes)).containsExactlyInAnyOrderElementsOf(units);
-        }
-        assertThat(nodes).allMatch(node -> node.running.size() == 3);
-
-        for (int id = 0; id < 2; id++) {
-            log.add(nodes.get(id).view.leave());
-            nodes.set(id, new Node(address));
-            for (int round = 0; round < 20; round++) {
-                run(nodes, 1);
-                assertThat(running(nodes)).doesNotHaveDuplicates();
-            }
-            assertThat(running(nodes)).containsExactlyInAnyOrderElementsOf(units);
-        }
-    }
-
-    @Test
-    void anEarlierReleaseWithAnAddressOfItsOwnKeepsItsShare() {
-        List<Node> nodes = List.of(new Node("a:8080"), new Node(NodeName.of("cluster", 2, "first", "b:8080")));
-
-        run(nodes, 20);
-
-        assertThat(running(nodes)).containsExactlyInAnyOrderElementsOf(units);
-        assertThat(nodes).allMatch(node -> node.running.size() >= 4);
-    }
-
     private static void run(List<Node> nodes, int rounds) {
         IntStream.range(0, rounds).forEach(round -> nodes.forEach(Node::step));
     }

@@ -43,7 +43,7 @@ class StatusBoardTest {
     }
 
     @Test
-    void aStatusShowsItsNodesAddressUnlessAnEarlierReleaseWouldDeleteIt() {
+    void aStatusShowsItsNodesAddress() {
         String name = NodeName.of("cluster", 1, "first", "host:8080");
         Placement own = new Placement(name, 10);
         own.apply(0, own.heartbeat());
@@ -55,12 +55,9 @@ class StatusBoardTest {
         Map<Unit, Status> local = Map.of(TASK, running(Map.of()));
 
         Entry alone = topic.updates(name, local, own, 0).get(0);
-        own.apply(2, new Placement("old:8080", 10).heartbeat());
-        Entry beside = topic.updates(name, local, own, 0).get(0);
         topic.apply(alone);
 
         assertThat(alone.value().path("worker_id").asText()).isEqualTo("host:8080");
-        assertThat(beside.value().path("worker_id").asText()).isEqualTo(name);
         assertThat(topic.updates(name, local, own, 0)).isEmpty();
     }
 

@@ -42,7 +42,6 @@ final class RecordEndpoints {
      * A step of a search.
      *
      * @param text the matches as lines of a file, in place of {@code records}
-     * @param dropped always 0; earlier versions counted matches beyond the limit here, which are now {@code skipped}
      * @param undecoded records that did not match, but could not be decoded either
      * @param firstUndecoded where the first of those is
      * @param absentField names a field of a condition that no record of this step had
@@ -56,7 +55,6 @@ final class RecordEndpoints {
             @Nullable String text,
             int matches,
             @JsonUnwrapped RecordSearch.Progress progress,
-            long dropped,
             long undecoded,
             @Nullable String firstUndecoded,
             @Nullable String absentField,
@@ -160,7 +158,6 @@ final class RecordEndpoints {
                     listed ? null : matches.lines.toString(),
                     step.matches().size(),
                     step.progress(),
-                    0,
                     filter.undecoded(),
                     filter.firstUndecoded().orElse(null),
                     filter.absentField().orElse(null),

@@ -92,8 +92,7 @@ public record ClusterSample(long timeMs, Map<Integer, NodeSample> nodes, Map<Int
         for (int leader :
                 topic.partitions().stream().map(ClusterFacts.Partition::leader).collect(Collectors.toSet())) {
             NodeSample node = nodes.get(leader);
-            Map<String, Long> offsets = node == null ? null : node.topicOffsets();
-            Long own = offsets == null ? null : offsets.get(topic.name());
+            Long own = node == null ? null : node.topicOffsets().get(topic.name());
             if (own == null) {
                 return null;
             }

@@ -11,19 +11,16 @@ import io.ottla.web.metrics.ShareStats;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One node's counters, log sizes and coordinated groups at one time of its own clock. Nodes exchange it as JSON.
  *
- * @param warnings null from a node of a release that has none
  * @param queues the share partitions that it leads
- * @param repairs the damaged ranges that it has repaired since its start; null from a node of an earlier release
+ * @param repairs the damaged ranges that it has repaired since its start
  * @param errors the counts of error codes, by request and code with a space between them
- * @param topicOffsets the offsets between start and end of the partitions that it leads; null from a node of an earlier release
+ * @param topicOffsets the offsets between start and end of the partitions that it leads
  * @param history its earlier counters, if they were asked for
  */
 public record NodeSample(
@@ -34,12 +31,12 @@ public record NodeSample(
         List<ClusterFacts.Disk> disks,
         Map<String, Integer> members,
         List<Lag> lags,
-        @Nullable NodeWarnings warnings,
+        NodeWarnings warnings,
         List<Trouble> troubles,
         Map<String, Long> errors,
         List<ShareStats.Partition> queues,
-        @Nullable Long repairs,
-        @Nullable Map<String, Long> topicOffsets,
+        long repairs,
+        Map<String, Long> topicOffsets,
         List<TrafficHistory.Reading> history,
         List<ContractCounts.Count> contracts) {
     /** Codes that are answers or steps of the protocol. Connect asks all the time whether a group of Kafka's workers exists. */
@@ -66,15 +63,6 @@ public record NodeSample(
 
     /** A group's lag in one partition; -1 if the partition's end is unknown. */
     public record Lag(String group, String topic, int partition, long records) {}
-
-    /** A node of an earlier release sends no troubles, errors, queues, history or contracts. */
-    public NodeSample {
-        troubles = Objects.requireNonNullElse(troubles, List.of());
-        errors = Objects.requireNonNullElse(errors, Map.of());
-        queues = Objects.requireNonNullElse(queues, List.of());
-        history = Objects.requireNonNullElse(history, List.of());
-        contracts = Objects.requireNonNullElse(contracts, List.of());
-    }
 
     /** Samples this node. Blocks. */
     public static NodeSample of(PartContext node, boolean withHistory) {

@@ -111,14 +111,6 @@ class HistoryTest {
     }
 
     @Test
-    void aNodeOfAnEarlierReleaseSendsNoHistory() throws IOException {
-        assertThat(ConsoleJson.MAPPER
-                        .readValue("{\"time_ms\":1}", NodeSample.class)
-                        .history())
-                .isEmpty();
-    }
-
-    @Test
     void aSampleSurvivesJson() throws IOException {
         JsonMapper json = ConsoleJson.MAPPER;
         assertThat(json.readValue(json.writeValueAsBytes(sample(1, 2)), NodeSample.class))

@@ -29,13 +29,12 @@ class TroubleProblemsTest {
     }
 
     @Test
-    void countsWhatDoesNotFitAndTakesOlderAndNewerNodes() throws IOException {
+    void countsWhatDoesNotFitAndTakesTheKindsOfNewerNodes() throws IOException {
         List<Trouble> lags = IntStream.range(100, 400)
                 .mapToObj(id -> new Trouble(Trouble.LAG, "g" + id, "why"))
                 .toList();
         Map<Integer, NodeSample> samples = Map.of(
                 1, sample(lags),
-                2, ConsoleJson.MAPPER.readValue("{\"time_ms\":1}", NodeSample.class),
                 3, sample(List.of(new Trouble("upload", "orders", "why"))));
 
         assertThat(TroubleProblems.of(samples, trouble -> true))

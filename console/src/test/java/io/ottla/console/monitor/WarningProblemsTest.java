@@ -37,10 +37,9 @@ class WarningProblemsTest {
     }
 
     @Test
-    void takesTheSamplesOfOlderAndNewerNodes() throws IOException {
-        NodeSample older = ConsoleJson.MAPPER.readValue("{\"time_ms\":1}", NodeSample.class);
+    void takesTheKindsOfNewerNodes() throws IOException {
 
-        assertThat(WarningProblems.of(NODES, Map.of(1, older, 2, sample("upload", "orders-0", 10, 1))))
+        assertThat(WarningProblems.of(NODES, Map.of(2, sample("upload", "orders-0", 10, 1))))
                 .extracting(Diagnosis.Problem::message)
                 .containsExactly("Warning upload: orders-0 on node 2");
     }

@@ -26,9 +26,7 @@ record DeliveryContext(
         NamedCounters groupCounters,
         Clock clock) {
     private static final int DEAD_LETTERS = 1;
-    private static final int LEASES = 2;
-    private static final int CHANGES = 4;
-    private static final int GUARDED_LETTERS = 8;
+    private static final int GUARDED_LETTERS = 2;
 
     /** An HTTP worker cannot pause as a consumer does. Without a back-off it would use up a job's deliveries in a second. */
     private static final int HTTP_BACKOFF_MS = 10_000;
@@ -54,13 +52,7 @@ record DeliveryContext(
 
     private int allowed() {
         return (Feature.SHARE_VERSION.level(node.metadata().image()) > 1 ? DEAD_LETTERS : 0)
-                | (storesLeases() ? LEASES : 0)
-                | (node.metadata().image().allows(Capability.SHARE_STATE_CHANGES) ? CHANGES : 0)
                 | (node.metadata().image().allows(Capability.GUARDED_DEAD_LETTERS) ? GUARDED_LETTERS : 0);
-    }
-
-    boolean storesLeases() {
-        return node.metadata().image().allows(Capability.STORED_LEASES);
     }
 
     private static DeliveryRules read(BrokerSettings broker, Map<String, String> own, int allowed) {
@@ -76,9 +68,7 @@ record DeliveryContext(
                 letters(broker, own, allowed),
                 backoffMs.orElse(0),
                 backoffMs.orElse(Math.min(HTTP_BACKOFF_MS, maxBackoffMs)),
-                maxBackoffMs,
-                (allowed & LEASES) != 0,
-                (allowed & CHANGES) != 0);
+                maxBackoffMs);
     }
 
     private static LetterRules letters(BrokerSettings broker, Map<String, String> own, int allowed) {

@@ -96,11 +96,6 @@ public final class ShareDelivery implements WarningSource {
     /** The answers to calls on leases. They hold only without an error. */
     public record Leased(Errors error, List<LeaseAnswer> answers) {}
 
-    /** Whether share partitions hold leases, and tell their figures. */
-    public boolean storesLeases() {
-        return context.storesLeases();
-    }
-
     /** Decides calls on the leases of a replica that leads. They need no session. The answer comes when they are stored. */
     public void lease(
             String principal,
@@ -120,21 +115,17 @@ public final class ShareDelivery implements WarningSource {
     }
 
     /**
-     * Has the leader count a share partition's records. Empty below level 4, if it cannot, and before the group has begun there.
+     * Has the leader count a share partition's records. Empty if it cannot, and before the group has begun there.
      *
      * @param added whether it has no state yet, and will begin at its first record
      */
     public CompletionStage<Optional<QueueFigures>> figures(SharePartitionId id, boolean added) {
-        return otherLeader(id)
-                .filter(leader -> storesLeases())
-                .map(leader -> remote.figures(leader, id, added))
-                .orElseGet(() -> figuresHere(id, added));
+        return otherLeader(id).map(leader -> remote.figures(leader, id, added)).orElseGet(() -> figuresHere(id, added));
     }
 
     /** The same, if this node leads it. */
     public CompletionStage<Optional<QueueFigures>> figuresHere(SharePartitionId id, boolean added) {
         return replicaOf(id)
-                .filter(replica -> storesLeases())
                 .map(replica -> descriptions.of(id, replica, added))
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }

@@ -23,7 +23,7 @@ public interface RemoteShares {
     /** Tells a partition's leader that the group owes dead letters or has leases there. Nothing is answered; the caller repeats it. */
     void remind(int node, SharePartitionId id);
 
-    /** Has a partition's leader count the group's records, from level 4. Empty if it cannot. */
+    /** Has a partition's leader count the group's records. Empty if it cannot. */
     CompletionStage<Optional<QueueFigures>> figures(int node, SharePartitionId id, boolean added);
 
     /** Asks a node for {@link ShareStates#startsHere}. Empty if it cannot tell. */

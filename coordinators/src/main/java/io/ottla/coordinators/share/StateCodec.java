@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A share partition's state in the format of level 4, for its topic and between nodes. Numbers are varints, but for the two random ones.
+ * A share partition's state in Ottla's own format, for its topic and between nodes. Numbers are varints, but for the two random ones.
  *
  * <pre>
  *   state: state epoch | leader epoch | start offset | writer | sequence | rejected | exhausted | removed | batches
@@ -42,7 +42,7 @@ public final class StateCodec {
         return read(new FieldReader(ByteBuffer.wrap(bytes)));
     }
 
-    /** The bytes of a leader's write. From level 5, a change ends with the sequence that it builds on. */
+    /** The bytes of a leader's write. A change ends with the sequence that it builds on. */
     public static byte[] encode(StateRequest.Write write) {
         FieldWriter out = write(write.state(), new FieldWriter());
         return (write.since() > 0 ? out.varlong(write.since()) : out).toBytes();

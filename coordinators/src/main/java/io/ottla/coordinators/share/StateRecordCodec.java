@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of {@code __share_group_state}. Below level 4 they have the format of Kafka's ShareSnapshot. From level 4 a snapshot has the
+ * The records of {@code __share_group_state}. A state that no leader has read has the format of Kafka's ShareSnapshot. Any other snapshot has the
  * version 10000, and a {@link StateUpdate} has keys of that type.
  *
  * <pre>
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   value: version | number | state epoch | leader epoch | start offset | created | written | batches | tagged fields (0: completed records)
  *   batch: first offset | last offset | state | delivery count | tagged fields
  *
- *   snapshot of level 4: 10000 | number | created | written | {@link StateCodec state}
+ *   own snapshot:        10000 | number | created | written | {@link StateCodec state}
  *   key of an update:    10000 | group | topic id | partition | slot
  *   value of an update:  10000 | {@link StateCodec state}
  * </pre>

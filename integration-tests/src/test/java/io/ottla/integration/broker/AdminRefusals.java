@@ -253,7 +253,7 @@ final class AdminRefusals {
                 new ClientQuotaEntity(Map.of("user", "bob")),
                 List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1.0)));
         var user = new UserScramCredentialDeletion("root", ScramMechanism.SCRAM_SHA_256);
-        var level = Map.of("ottla.version", new FeatureUpdate((short) 4, FeatureUpdate.UpgradeType.UPGRADE));
+        var level = Map.of("ottla.version", new FeatureUpdate((short) 6, FeatureUpdate.UpgradeType.UPGRADE));
         return List.of(
                 new Refusal(
                         "describeConfigs",

@@ -143,7 +143,6 @@ class StreamsGroupTest extends OnCluster {
         assertThat(describe().members()).hasSize(1);
     }
 
-    /** A client sees the raise of the cluster's level to 3 as this change of the feature. */
     @Test
     void anApplicationStaysClassicUntilAllItsInstancesHaveStopped() {
         setFeature(0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);

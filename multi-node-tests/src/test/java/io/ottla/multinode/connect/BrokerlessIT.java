@@ -10,7 +10,6 @@ import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.OttlaProcess;
-import io.ottla.multinode.harness.Version;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -161,18 +160,8 @@ class BrokerlessIT {
 
     @Test
     @Tag("long")
-    void aClusterOfAnEarlierReleaseAndTheFolderOfAVoterAreRefused() {
-        NodeSettings old = NodeSettings.named("brokerless-old").running(Version.V0_1_0);
-        try (ClusterOfProcesses cluster = ClusterOfProcesses.start(1, old)) {
-            NodeSettings joining = NodeSettings.named("brokerless-refused")
-                    .with("ottla.roles", "http")
-                    .inCluster(List.of("--akka", "127.0.0.1:0", "--join", cluster.akka(1)));
-            assertRefused(OttlaProcess.launch(joining), "needs level 3");
-
-            OttlaProcess voter = cluster.node(1);
-            voter.restartWith(voter.settings().running(Version.TODAY));
-            assertRefused(OttlaProcess.launch(joining), "needs level 3");
-
+    void theFolderOfAVoterIsRefused() {
+        try (OttlaProcess voter = OttlaProcess.start(NodeSettings.named("brokerless-voter"))) {
             voter.terminate();
             voter.reconfigure(voter.settings().with("ottla.roles", "http"));
             voter.relaunch();

@@ -3,7 +3,6 @@ package io.ottla.multinode.connect;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Place;
-import io.ottla.multinode.harness.Version;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,7 +44,7 @@ public final class UnequalNodes implements AutoCloseable {
         }
     }
 
-    /** The settings of one node. Earlier releases need the plugin everywhere, and an HTTP address for each node. */
+    /** The settings of one node. */
     public NodeSettings of(int node, NodeSettings same) {
         NodeSettings own = withoutFlow(node, same);
         return node == 1
@@ -56,15 +55,12 @@ public final class UnequalNodes implements AutoCloseable {
 
     /** The same without the flow, which would create its topics at once. */
     public NodeSettings withoutFlow(int node, NodeSettings same) {
-        boolean today = same.version() == Version.TODAY;
         String scheme = same.settings().containsKey("ssl.keystore.location") ? "https" : "http";
-        NodeSettings own = same.with(
-                        today ? Map.of("ottla.http.advertised.url", scheme + "://127.0.0.1:8080") : Map.of())
+        NodeSettings own = same.with("ottla.http.advertised.url", scheme + "://127.0.0.1:8080")
                 .with("min.insync.replicas", "2")
                 .with(
                         "ottla.connect.plugin.path",
-                        folder.resolve(today && node == 3 ? "no-plugins" : "plugins")
-                                .toString())
+                        folder.resolve(node == 3 ? "no-plugins" : "plugins").toString())
                 .with("ottla.connect.allow.remote.changes", "true")
                 .with("ottla.connect.exactly.once.source.support", "enabled")
                 .with("ottla.connect.offset.flush.interval.ms", "1000")

@@ -134,7 +134,10 @@ class ChartIT {
             assertSucceeds(namespace.helm(Helm.releasedChart(dir), List.of()));
             awaitPendingPods(namespace);
             JsonNode released = statefulSet(namespace);
-            JsonNode maps = namespace.get("/api/v1", "configmaps/ottla");
+            String releasedMap = "configmaps/"
+                    + released.at("/spec/template/spec/volumes/0/configMap/name")
+                            .asText();
+            JsonNode maps = namespace.get("/api/v1", releasedMap);
 
             assertThat(namespace.helm(Helm.CHART, List.of("--reuse-values")).err())
                     .contains("security.insecure=true");
@@ -160,7 +163,7 @@ class ChartIT {
                     upgraded.at("/spec/template/spec/volumes/0/configMap/name").asText();
             assertThat(namespace.get("/api/v1", "configmaps/" + map).get("data").toString())
                     .contains("num.partitions=6");
-            assertThat(namespace.get("/api/v1", "configmaps/ottla").get("data"))
+            assertThat(namespace.get("/api/v1", releasedMap).get("data"))
                     .as("the files of the pods that are not updated yet")
                     .isEqualTo(maps.get("data"));
 
@@ -178,13 +181,8 @@ class ChartIT {
             namespace.setOpen(true);
             namespace.set("update.skipCheck=true");
             awaitPendingPods(namespace);
-            assertThat(namespace.helm("update.strategy=OnDelete").err()).contains("--cascade=orphan");
-            orphanThePods(namespace);
 
-            assertSucceeds(namespace.helm("update.strategy=OnDelete"));
-            assertThat(namespace.get("/api/v1", "configmaps/ottla").has("data")).isTrue();
-
-            for (String strategy : List.of("RollingUpdate", "OnDelete")) {
+            for (String strategy : List.of("OnDelete", "RollingUpdate", "OnDelete")) {
                 assertSucceeds(namespace.helm("update.strategy=" + strategy));
                 assertThat(statefulSet(namespace)
                                 .at("/spec/updateStrategy/type")

@@ -255,23 +255,6 @@ class ChartValuesIT {
     }
 
     @Test
-    void theCheckLetsAnImagePassThatCannotCheck() {
-        assertThat(check("--config --check").run().exitCode()).isOne();
-        assertThat(check("--config").output()).contains("cannot check settings");
-    }
-
-    /** The hook's script with an image that refuses to start, and whose help lists these options. */
-    private ClientProcess check(String options) {
-        Path ottla = Folders.write(dir.resolve("ottla"), "#!/bin/sh\n[ \"$2\" = --help ] && echo " + options + "\n");
-        assertThat(ottla.toFile().setExecutable(true)).isTrue();
-        return ClientProcess.command(
-                        "bash", Helm.CHART.resolve("files/check.sh").toString(), "start", "--config=a")
-                .environment("PATH", dir + ":" + System.getenv("PATH"))
-                .environment("FIRST_NODE_ID", "0")
-                .environment("POD_INDEX", "0");
-    }
-
-    @Test
     void preStopAsksUntilTheNodeMayStop() throws IOException {
         assertThat(preStop(3, 600)).isEqualTo("exit 0 after 3 calls");
     }

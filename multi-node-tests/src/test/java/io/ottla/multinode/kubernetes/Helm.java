@@ -13,17 +13,17 @@ import java.util.stream.Stream;
 final class Helm {
     static final Path CHART = Build.source("packaging/helm/ottla");
 
-    private static final String RELEASE = "0c10b54565f5c002a83b901f64a5d856764c83ee";
+    private static final String RELEASE = "71b49ba93d737bc3c19722c68a1d33f57f99f7a0";
 
     private Helm() {}
 
-    /** Unpacks the chart of 0.2.0, the first that was released, into this folder. */
+    /** Unpacks the chart of 0.4.0 into this folder. */
     static Path releasedChart(Path dir) {
         String archive = dir.resolve("released.tar").toString();
         String root = Build.source("").toString();
         ClientProcess git = ClientProcess.command(
                 "git", "-C", root, "archive", "-o", archive, RELEASE, "packaging/helm", "docs/alerts.yml");
-        Requirement.require(git.run().exitCode() == 0, "the commit of 0.2.0 is missing: git fetch --unshallow");
+        Requirement.require(git.run().exitCode() == 0, "the commit of 0.4.0 is missing: git fetch --unshallow");
         ClientProcess.command("tar", "-xf", archive, "-C", dir.toString()).output();
         return dir.resolve("packaging/helm/ottla");
     }

@@ -66,8 +66,13 @@ final class EveryPartData {
         TierData tier = fixture.recall("tier", TierData.class);
         tier.assertRestored(settings(fixture).withData(folder.resolve("restored")));
         ConnectorData connector = ConnectorData.install(fixture);
+        if (ending.equals(Fixture.KILLED)) {
+            Migration.killAtEachStep(fixture, settings(fixture), "table-0");
+        }
+
         try (OttlaProcess source = OttlaProcess.launch(LinkData.sourceOf(fixture));
                 OttlaProcess node = OttlaProcess.start(settings(fixture))) {
+            Migration.assertDone(node);
             fixture.recall("data", ReleaseData.class).assertWhole(node);
             LinkData link = LinkData.follow(node, source);
             assertThat(Scripts.run(SCRIPT, node, folder))
@@ -93,7 +98,12 @@ final class EveryPartData {
         NodeSettings settings = fixture.node(DURABLE_NODE);
         String clock = ClockAgentJar.in(folder).option(Duration.between(Instant.now(), leases.soonAfter()));
         WriteAheadData.assertOnlyInTheWriteAheadLog(settings.data().orElseThrow());
-        try (OttlaProcess node = OttlaProcess.start(settings.withEnvironment("OTTLA_NODE_OPTS", clock))) {
+        NodeSettings atTheTime = settings.withEnvironment("OTTLA_NODE_OPTS", clock);
+        if (release.level() < Migration.LEVEL) {
+            Migration.killAtEachStep(fixture, atTheTime, "holed-0");
+        }
+        try (OttlaProcess node = OttlaProcess.start(atTheTime)) {
+            Migration.assertDone(node);
             HoleData.assertNoted(node);
             WriteAheadData.assertWhole(node);
             leases.assertRunning(node);

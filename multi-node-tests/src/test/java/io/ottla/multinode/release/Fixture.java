@@ -27,9 +27,6 @@ public record Fixture(Version release, Path folder) {
     /** The time at which a release begins to write. It is long past, so a test that the age of its data breaks fails at once. */
     static final Instant WRITTEN_AT = Instant.parse("2020-01-01T00:00:00Z");
 
-    /** The archive of a node that was started and stopped, and has no data but its level. */
-    public static final String EMPTY = "empty";
-
     /** The archive of a node with data of every kind, after {@code kill -9}. */
     static final String KILLED = "killed";
 

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.multinode.clock.ClockAgentJar;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.Folders;
-import io.ottla.multinode.harness.NodeSettings;
-import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Version;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,10 +54,11 @@ public final class FixtureWriter {
 
     private static void write(Version release, Path work) throws Exception {
         Awaitility.setDefaultTimeout(ClusterOfProcesses.WITHIN);
-        MessageNamesIT.write(release);
+        if (release == Version.lastRelease()) {
+            MessageNamesIT.write(release);
+        }
         LibrariesIT.write(release);
         UserProjectIT.write(fresh(release, work));
-        writeEmpty(fresh(release, work));
         switch (release) {
             case PREVIEW -> PreviewIT.write(fresh(release, work), fresh(release, work));
             case V0_1_0 -> Release010IT.write(fresh(release, work));
@@ -74,14 +73,6 @@ public final class FixtureWriter {
                 BackupData.write(fresh(release, work));
             }
             default -> throw new IllegalStateException(release + " has no test of its data");
-        }
-    }
-
-    private static void writeEmpty(Fixture fixture) {
-        try (OttlaProcess node = fixture.startRelease(fixture.node(NodeSettings.named("empty-release")))) {
-            assertThat(node.terminate()).isZero();
-            fixture.pack(Fixture.EMPTY);
-            node.closeAndForget();
         }
     }
 

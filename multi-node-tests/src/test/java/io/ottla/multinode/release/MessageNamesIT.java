@@ -15,7 +15,7 @@ import java.util.jar.JarFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A message between nodes travels under its class's name, so a class that moves is lost to the nodes of a release. */
+/** A message between nodes travels under its class's name, so a class that moves is lost to the nodes of the last release. */
 @Tag("system")
 @Tag("part:release")
 class MessageNamesIT {
@@ -26,15 +26,10 @@ class MessageNamesIT {
     }
 
     @Test
-    void everyMessageOfEachReleaseKeepsItsName() throws Exception {
-        List<String> today = messages(Version.TODAY);
-
-        for (Version release : Version.releases()) {
-            assertThat(Files.readAllLines(Fixture.existing(release, FILE)))
-                    .as("the messages of %s", release.label())
-                    .hasSizeGreaterThan(20)
-                    .isSubsetOf(today);
-        }
+    void everyMessageOfTheLastReleaseKeepsItsName() throws Exception {
+        assertThat(Files.readAllLines(Fixture.existing(Version.lastRelease(), FILE)))
+                .hasSizeGreaterThan(20)
+                .isSubsetOf(messages(Version.TODAY));
     }
 
     private static List<String> messages(Version version) throws IOException, ClassNotFoundException {

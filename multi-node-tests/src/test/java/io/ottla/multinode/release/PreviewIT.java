@@ -35,7 +35,11 @@ class PreviewIT {
     @MethodSource("io.ottla.multinode.release.Fixture#endings")
     void itsDataFolderOpensWhole(String ending, @TempDir Path folder) {
         Fixture fixture = Fixture.unpack(RELEASE, ending, folder);
+        if (ending.equals(Fixture.KILLED)) {
+            Migration.killAtEachStep(fixture, fixture.node(NODE), "table-0");
+        }
         try (OttlaProcess node = OttlaProcess.start(fixture.node(NODE))) {
+            Migration.assertDone(node);
             fixture.recall("data", ReleaseData.class).assertWhole(node);
             node.closeAndForget();
         }

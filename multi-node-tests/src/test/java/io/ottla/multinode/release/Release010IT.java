@@ -41,8 +41,13 @@ class Release010IT {
     void itsDataOpensWholeAndItsScriptPrintsTheSame(String ending, @TempDir Path folder) throws IOException {
         Fixture fixture = Fixture.unpack(RELEASE, ending, folder);
         ConnectorData connector = ConnectorData.install(fixture);
+        if (ending.equals(Fixture.KILLED)) {
+            Migration.killAtEachStep(fixture, fixture.node(NODE), "table-0");
+        }
+
         try (OttlaProcess source = OttlaProcess.launch(LinkData.sourceOf(fixture));
                 OttlaProcess node = OttlaProcess.start(fixture.node(NODE))) {
+            Migration.assertDone(node);
             fixture.recall("data", ReleaseData.class).assertWhole(node);
             LinkData link = LinkData.follow(node, source);
             connector.assertWhole(node);

@@ -39,13 +39,19 @@ class Release020IT {
         TierData tier = fixture.recall("tier", TierData.class);
         tier.assertRestored(settings(fixture).withData(folder.resolve("restored")));
         ConnectorData connector = ConnectorData.install(fixture);
+        if (ending.equals(Fixture.KILLED)) {
+            Migration.killAtEachStep(fixture, settings(fixture), "table-0");
+        }
+
         try (OttlaProcess node = OttlaProcess.start(settings(fixture))) {
+            Migration.assertDone(node);
             fixture.recall("data", ReleaseData.class).assertWhole(node);
             QueueData.assertWhole(node);
             assertThat(StreamsData.streamsGroups(node)).containsExactly("clicks");
+            // The upgrade notes have the one change: a repeated verdict gets 200.
             assertThat(Scripts.run(SCRIPT, node, folder))
                     .contains("tieredEnd", "delivery_count")
-                    .isEqualTo(Fixture.printed(RELEASE));
+                    .isEqualTo(Fixture.printed(RELEASE).replace("\n409\n", "\n200\n"));
             tier.assertWhole(node);
             PinData.assertWhole(node);
             connector.assertWhole(node);

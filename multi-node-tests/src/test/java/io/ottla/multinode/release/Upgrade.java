@@ -8,7 +8,6 @@ import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeSettings;
-import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Version;
 import io.ottla.multinode.workload.Workload;
@@ -22,7 +21,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
@@ -63,7 +61,7 @@ record Upgrade(ClusterOfProcesses cluster, Workload workload, Version release, C
             try (Workload workload = load(cluster)) {
                 Upgrade upgrade = new Upgrade(cluster, workload, release, queue::doOneJob);
                 upgrade.rollForthBackAndForth();
-                upgrade.raiseLevelByLevel();
+                upgrade.raise();
                 upgrade.assertTheReleaseIsRefused(3);
                 workload.finish();
             }
@@ -102,16 +100,8 @@ record Upgrade(ClusterOfProcesses cluster, Workload workload, Version release, C
         assertThat(level()).isEqualTo(release.level());
     }
 
-    void raiseLevelByLevel() {
-        IntStream.rangeClosed(release.level() + 1, Version.TODAY.level()).forEach(this::raiseTo);
-    }
-
-    private void raiseTo(int level) {
-        if (level == 3) {
-            await().atMost(ClusterOfProcesses.WITHIN)
-                    .untilAsserted(() ->
-                            assertThat(balancersPlan()).contains("The mode is plan", "ottla cluster level --raise"));
-        }
+    void raise() {
+        int level = Version.TODAY.level();
         // The controller learns a restarted node's version from its first heartbeat.
         await().atMost(ClusterOfProcesses.WITHIN)
                 .ignoreExceptionsInstanceOf(InvalidUpdateVersionException.class)
@@ -121,10 +111,6 @@ record Upgrade(ClusterOfProcesses cluster, Workload workload, Version release, C
                 .hasStackTraceContaining(LEVEL);
         workload.awaitProgress(RECORDS);
         cluster.nodes().forEach(afterStep);
-    }
-
-    private String balancersPlan() {
-        return Ottla.at(cluster.bootstrap(), "cluster", "balance").output();
     }
 
     /** The node ends with a clear message and unchanged partitions, and today's build goes on with its folder. */

@@ -63,10 +63,6 @@ final class ExactWordCount {
         instances.get(0).restart();
     }
 
-    String logOfRestarted() {
-        return instances.get(0).log();
-    }
-
     void assertExact() {
         Map<String, Integer> written = lines.finish();
         counts.awaitTotal(StreamsIT.total(written));

@@ -6,12 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeSettings;
-import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.PeerProcess;
 import io.ottla.multinode.harness.Peers;
-import io.ottla.multinode.harness.Version;
-import io.ottla.multinode.release.Fixture;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +18,6 @@ import org.apache.kafka.common.GroupState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -55,33 +51,6 @@ class StreamsGroupIT {
             node.restart();
             count.awaitProgress();
 
-            count.assertExact();
-            node.closeAndForget();
-        }
-    }
-
-    @Test
-    void anApplicationStaysClassicAcrossTheRaiseOfTheLevel(@TempDir Path folder) {
-        Fixture atLevel2 = Fixture.unpack(Version.V0_1_0, Fixture.EMPTY, folder);
-        try (OttlaProcess node = OttlaProcess.start(atLevel2.node(NODE));
-                Admin admin = JavaClients.admin(node.bootstrap())) {
-            ExactWordCount count = start(node, true);
-
-            assertThat(Ottla.at(node.bootstrap(), "cluster", "level", "--raise").output())
-                    .startsWith("ottla.version " + Version.TODAY.level());
-            await().until(() -> JavaClients.get(admin.describeFeatures().featureMetadata())
-                    .finalizedFeatures()
-                    .containsKey("streams.version"));
-            count.killAndRestartInstance();
-
-            await().atMost(ClusterOfProcesses.WITHIN).untilAsserted(() -> {
-                var group = JavaClients.get(
-                                admin.describeConsumerGroups(List.of(GROUP)).all())
-                        .get(GROUP);
-                assertThat(group.groupState()).isEqualTo(GroupState.STABLE);
-                assertThat(group.members()).hasSize(2);
-                assertThat(count.logOfRestarted()).contains("the group has classic members");
-            });
             count.assertExact();
             node.closeAndForget();
         }

@@ -46,7 +46,6 @@ public final class QueueWorkload implements Load {
     private static final int RETRY_EVERY = 13;
     private static final int ANSWERS_PER_STEP = 100;
     private static final int BACKLOG = 3_000;
-    private static final int LEVEL_OF_STORED_LEASES = 4;
 
     /** Unlucky jobs meet the sick workers several times, and a fault may lose an answer. */
     private static final int DELIVERY_LIMIT = 10;
@@ -113,11 +112,7 @@ public final class QueueWorkload implements Load {
         startHttpWorkers();
     }
 
-    /** They begin once the cluster stores leases. */
     private void startHttpWorkers() {
-        if (!longJobs.isEmpty() || JavaClients.level(admin) < LEVEL_OF_STORED_LEASES) {
-            return;
-        }
         running.add(repeat(this::workOverHttp));
         running.add(repeat(this::renewLongJobs));
         running.add(repeat(() -> http.lease(1, SHORT_LEASE).forEach(this::begin)));
@@ -261,7 +256,6 @@ public final class QueueWorkload implements Load {
                 violations.addAll(repeated);
             }
         }
-        startHttpWorkers();
         answeredBeforeFault = Set.copyOf(answered);
     }
 

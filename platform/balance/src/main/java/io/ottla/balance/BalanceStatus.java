@@ -1,7 +1,6 @@
 package io.ottla.balance;
 
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param secondsRemaining how long the throttle makes them take
  * @param unmet the goals that the plan does not reach
  * @param moves the running moves and the first planned ones, at most {@link #MAX_MOVES}
- * @param decommissions empty from a controller of an older version
  */
 public record BalanceStatus(
         String mode,
@@ -33,10 +31,6 @@ public record BalanceStatus(
         List<Decommission> decommissions) {
     /** So many moves fit one message, also with the longest topic names. */
     public static final int MAX_MOVES = 200;
-
-    public BalanceStatus {
-        decommissions = Objects.requireNonNullElse(decommissions, List.of());
-    }
 
     /** Whether the balancer is in this mode. */
     public boolean isIn(BalanceMode asked) {

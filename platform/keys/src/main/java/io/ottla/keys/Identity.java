@@ -64,8 +64,8 @@ public record Identity(String principal, Optional<Set<String>> groups) {
         return principal.substring(principal.indexOf(':') + 1);
     }
 
-    /** Whether it is more than its principal. Nodes below level 4 cannot read the text of such an identity. */
-    public boolean carriesGroups() {
+    /** Whether it is more than its principal. */
+    private boolean carriesGroups() {
         return !groups.equals(NO_GROUPS);
     }
 

@@ -3,7 +3,7 @@ package io.ottla.limits;
 import java.util.Map;
 import java.util.Set;
 
-/** The topic settings that make up a data contract. They need {@link Capability#CONTRACTS}. */
+/** The topic settings that make up a data contract. */
 public final class ContractSettings {
     /** Whether keys must name a schema. */
     public static final String KEYS = "confluent.key.schema.validation";

@@ -67,9 +67,6 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
         ApiVersionsResponseData response = new ApiVersionsResponseData();
         MetadataImage image = broker.metadata().image();
         for (ApiVersionRange range : served) {
-            if (range.feature().filter(feature -> !feature.isOffered(image)).isPresent()) {
-                continue;
-            }
             response.apiKeys()
                     .add(new ApiVersion()
                             .setApiKey(range.api().id)
@@ -105,7 +102,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
 
     private static void addFeatures(MetadataImage image, short version, ApiVersionsResponseData response) {
         for (Feature feature : Feature.values()) {
-            if (feature.isOffered(image) && (feature.min() > 0 || version >= FIRST_WITH_LEVEL_ZERO)) {
+            if (feature.min() > 0 || version >= FIRST_WITH_LEVEL_ZERO) {
                 response.supportedFeatures().add(supported(feature));
             }
             short level = (short) feature.level(image);

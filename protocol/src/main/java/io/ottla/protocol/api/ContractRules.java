@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Topic;
 
-/** Which topics may have a data contract. Brokers check this, because a controller of an older version would accept the settings. */
+/** Which topics may have a data contract. */
 public final class ContractRules {
     private ContractRules() {}
 
@@ -25,9 +25,6 @@ public final class ContractRules {
         if (Topic.isInternal(topic) || topic.equals("_schemas") || topic.matches("_ottla[_-].*")) {
             return Optional.of("Topic '" + topic + "' is internal and cannot have a data contract.");
         }
-        return image.allows(Capability.CONTRACTS)
-                ? Optional.empty()
-                : Optional.of("A data contract needs level " + Capability.CONTRACTS.level()
-                        + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.");
+        return Optional.empty();
     }
 }

@@ -7,6 +7,6 @@ package io.ottla.protocol.fetch;
  * @param brokerEpoch the incarnation of its broker, -1 if it does not say
  */
 public record Follower(int replica, long brokerEpoch) {
-    /** The byte limit by which a follower says that a partition's disk is full. No setting allows it; older leaders read it as 0. */
+    /** The byte limit by which a follower says that a partition's disk is full. No setting allows it. */
     public static final int NO_ROOM = -1;
 }

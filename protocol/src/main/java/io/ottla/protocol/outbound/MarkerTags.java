@@ -21,7 +21,7 @@ public final class MarkerTags {
         return OwnField.put(topic, bytes.array());
     }
 
-    /** That of the partition at this place in the topic's list. Older nodes and operators send none. */
+    /** That of the partition at this place in the topic's list. Operators send none. */
     public static Optional<MarkerAttempt> of(WritableTxnMarkerTopic topic, int place) {
         return OwnField.of(topic, (place + 1) * BYTES)
                 .map(bytes -> bytes.position(place * BYTES))

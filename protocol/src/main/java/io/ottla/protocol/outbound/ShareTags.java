@@ -28,8 +28,7 @@ public final class ShareTags {
     /** A Produce with this byte has dead letters, which no data contract refuses. */
     public static final byte DEAD_LETTERS = 3;
 
-    /** What a node of level 4 sends. Later ones add the records that are held back. */
-    private static final int FIGURES_BYTES = 9 * Long.BYTES;
+    private static final int FIGURES_BYTES = 10 * Long.BYTES;
 
     private static final int EPOCH_BYTES = Integer.BYTES + Long.BYTES;
 
@@ -105,7 +104,7 @@ public final class ShareTags {
     public static <M extends Message> M put(M part, QueueFigures figures) {
         return OwnField.put(
                 part,
-                ByteBuffer.allocate(FIGURES_BYTES + Long.BYTES)
+                ByteBuffer.allocate(FIGURES_BYTES)
                         .putLong(figures.waiting())
                         .putLong(figures.held())
                         .putLong(figures.delayed())
@@ -129,6 +128,6 @@ public final class ShareTags {
                         in.getLong(),
                         in.getLong(),
                         new Drops(in.getLong(), in.getLong(), in.getLong()),
-                        in.hasRemaining() ? in.getLong() : 0));
+                        in.getLong()));
     }
 }

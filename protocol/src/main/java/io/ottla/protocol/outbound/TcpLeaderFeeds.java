@@ -5,7 +5,6 @@ import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.LeaderFeeds;
 import io.ottla.actors.partition.PartitionHandle;
-import io.ottla.limits.Capability;
 import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.outbound.connection.FrameBuffers;
 import io.ottla.protocol.outbound.connection.Sockets;
@@ -44,9 +43,7 @@ final class TcpLeaderFeeds implements LeaderFeeds {
 
     /** Their count lasts for the process: a leader ignores a partition's fetches from a session that is older than its last one. */
     private List<LeaderStream> streamsTo(int leader) {
-        int count = context.metadata().image().allows(Capability.LEADER_STREAMS)
-                ? NodeThreads.of(context.settings().get()).leaderStreams()
-                : 1;
+        int count = NodeThreads.of(context.settings().get()).leaderStreams();
         return IntStream.range(0, count)
                 .mapToObj(number -> new LeaderStream(
                         context, sockets, new LeaderStream.Among(leader, number, count), throttle, buffers))

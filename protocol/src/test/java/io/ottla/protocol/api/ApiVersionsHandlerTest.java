@@ -56,23 +56,18 @@ class ApiVersionsHandlerTest {
                 .isEqualTo((short) 2);
         assertThat(response.finalizedFeatures().find("group.version").maxVersionLevel())
                 .isEqualTo((short) 1);
-        assertThat(response.finalizedFeatures()).hasSize(Feature.values().length - 2);
+        assertThat(response.finalizedFeatures()).hasSize(Feature.values().length);
         assertThat(response.finalizedFeaturesEpoch()).isEqualTo(node.image().sequenceNr());
     }
 
     @Test
-    void offersShareAndStreamsGroupsFromLevelThree() {
+    void offersShareAndStreamsGroups() {
         List<ApiVersionRange> apis = List.of(
                 ApiVersionRange.of(ApiKeys.SHARE_FETCH, 1, 2),
                 ApiVersionRange.of(ApiKeys.STREAMS_GROUP_HEARTBEAT, 0, 1));
         ApiVersionsHandler offering = ApiVersionsHandler.create(node.broker(), apis);
-        node.publish(new MetadataEvent.ClusterLevelRaised(2));
-        ApiVersionsResponseData before = node.ask(offering, 4, named());
-        node.publish(new MetadataEvent.ClusterLevelRaised(3));
         ApiVersionsResponseData after = node.ask(offering, 4, named());
 
-        assertThat(before.apiKeys()).hasSize(1);
-        assertThat(before.supportedFeatures().find("share.version")).isNull();
         assertThat(after.apiKeys()).hasSize(3);
         assertThat(after.finalizedFeatures().find("share.version").maxVersionLevel())
                 .isEqualTo((short) 2);

@@ -63,7 +63,7 @@ class AuthorizationTableTest {
     static void start(@TempDir Path folder) {
         node = new GroupNode(
                 folder, Map.of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer"));
-        node.publish(new MetadataEvent.ClusterLevelRaised(2));
+        node.publish(new MetadataEvent.ClusterLevelRaised(5));
         node.publish(new MetadataEvent.TopicCreated("doomed", new Uuid(5, 5), 1, List.of(List.of(2))));
         Broker broker = node.broker();
         List<ApiHandler<?, ?>> all = new ArrayList<>(DataHandlers.create(broker));

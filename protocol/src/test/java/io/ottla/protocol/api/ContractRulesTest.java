@@ -8,21 +8,21 @@ import org.junit.jupiter.api.Test;
 
 class ContractRulesTest {
     @Test
-    void aContractNeedsLevelFive() {
+    void anInternalTopicGetsNoContract() {
         assertThat(ContractRules.findFault(
-                        MetadataImage.EMPTY, "t", Map.of("confluent.key.schema.validation", " TRUE")))
-                .get()
-                .asString()
-                .contains("needs level 5");
-        assertThat(ContractRules.findFault(
-                        MetadataImage.EMPTY, "t", Map.of("ottla.schema.validation.json.subject", "s")))
+                        MetadataImage.EMPTY, "_schemas", Map.of("confluent.key.schema.validation", " TRUE")))
                 .isPresent();
+        assertThat(ContractRules.findFault(
+                        MetadataImage.EMPTY, "_schemas", Map.of("ottla.schema.validation.json.subject", "s")))
+                .isPresent();
+        assertThat(ContractRules.findFault(MetadataImage.EMPTY, "t", Map.of("confluent.key.schema.validation", "true")))
+                .isEmpty();
     }
 
     @Test
     void aToolMayWriteBackTheDefaultsThatItHasRead() {
         assertThat(ContractRules.findFault(
-                        MetadataImage.EMPTY, "t", Map.of("confluent.key.schema.validation", "false")))
+                        MetadataImage.EMPTY, "_schemas", Map.of("confluent.key.schema.validation", "false")))
                 .isEmpty();
     }
 }

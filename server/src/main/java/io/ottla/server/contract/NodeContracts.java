@@ -3,7 +3,6 @@ package io.ottla.server.contract;
 import akka.actor.Cancellable;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.limits.Capability;
 import io.ottla.limits.ContractSettings;
 import io.ottla.parts.ContractCounts;
 import io.ottla.parts.ContractPreview;
@@ -87,7 +86,7 @@ public final class NodeContracts implements ContractSchemas, AutoCloseable {
     private Optional<String> refusal(String principal, String client, ProducerRecord<byte[], byte[]> record) {
         MetadataImage image = broker.metadata().image();
         Map<String, String> settings = image.config(ConfigResource.topic(record.topic()));
-        if (!ContractSettings.isOn(settings) || !image.allows(Capability.CONTRACTS)) {
+        if (!ContractSettings.isOn(settings)) {
             return Optional.empty();
         }
         Contract contract = Contract.of(record.topic(), settings);

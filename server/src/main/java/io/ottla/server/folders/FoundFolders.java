@@ -1,5 +1,7 @@
 package io.ottla.server.folders;
 
+import akka.actor.typed.ActorSystem;
+import io.ottla.actors.earlier.FolderLevel;
 import io.ottla.actors.journal.PrivateFiles;
 import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.journal.state.KnownVoters;
@@ -80,8 +82,13 @@ public record FoundFolders(
         return Membership.hasHadPeers(dataDir.resolve(JOURNAL));
     }
 
+    /** Whether the node has a journal, and an earlier release may have written it at a level that has to migrate. */
+    public boolean mayNeedMigration() {
+        return owner.isPresent() && !journalIsLost && !FolderLevel.isMarked(journal);
+    }
+
     /** What the membership needs to know of the folders and of the node's options. */
-    public MembershipSettings membership(NodeOptions options, NodeSettings settings) {
+    public MembershipSettings membership(NodeOptions options, NodeSettings settings, ActorSystem<?> system) {
         return new MembershipSettings(
                 journal,
                 options.join().addresses(),
@@ -91,7 +98,8 @@ public record FoundFolders(
                 settings.nodeId(),
                 owner.filter(_ -> !journalIsLost),
                 owner.filter(_ -> journalIsLost),
-                owner.isEmpty() && options.mayHaveBeenInACluster());
+                owner.isEmpty() && options.mayHaveBeenInACluster(),
+                mayNeedMigration() ? FolderLevel.unmigrated(journal, system) : Optional.empty());
     }
 
     /**

@@ -13,7 +13,6 @@ import io.ottla.protocol.outbound.connection.IncarnationKey;
 import io.ottla.protocol.outbound.connection.Tickets;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.NodeCertificate;
-import io.ottla.server.lifecycle.StartFailure;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -75,17 +74,6 @@ public final class InternalClients {
     /** Whether clients log in. If so, their settings are available only after the broker has registered. */
     public boolean needsTickets() {
         return internal.isPresent();
-    }
-
-    /** Throws a {@link StartFailure} if a controller of the first release dropped the internal listener. */
-    public void requireRegistered() {
-        BrokerImage self = broker.metadata().image().node(broker.nodeId()).orElse(null);
-        if (needsTickets()
-                && self != null
-                && self.endpoints().flatMap(Endpoints::internal).isEmpty()) {
-            throw StartFailure.failed(
-                    "the controller runs a release without security: upgrade all nodes, then secure them");
-        }
     }
 
     /** The end of the id of a client that works for this user. It is empty for an anonymous one. */

@@ -10,7 +10,6 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.balance.BalanceOrder;
-import io.ottla.limits.Capability;
 import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.Broker;
 import java.time.Duration;
@@ -145,7 +144,7 @@ final class PartTopics implements AutoCloseable {
                 && racks.keySet().containsAll(partition.replicas());
     }
 
-    /** From level 3 on, the controller takes these moves for an operator's and pins their partitions. */
+    /** The controller takes these moves for an operator's and pins their partitions. */
     private CompletionStage<?> unpin(TopicImage before, List<Controller.Reassignment> moves) {
         String names = moves.stream()
                 .map(move -> move.partition().partition())
@@ -157,9 +156,7 @@ final class PartTopics implements AutoCloseable {
         }
         var order =
                 new Controller.ConfigChange(BalanceRun.PLACE, Map.of(BalanceOrder.UNPIN.label(), Optional.of(names)));
-        return broker.metadata().image().allows(Capability.BALANCER)
-                ? broker.controller().alterConfigs(List.of(order), false, TIMEOUT)
-                : CompletableFuture.completedFuture(null);
+        return broker.controller().alterConfigs(List.of(order), false, TIMEOUT);
     }
 
     private synchronized void failed(String what, String why) {

@@ -6,9 +6,7 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
-import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.keys.Identity;
-import io.ottla.limits.Capability;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.sasl.BearerTokens;
@@ -113,13 +111,6 @@ public final class HttpUsers implements ClusterUsers {
         } catch (LoginFailure failure) {
             return refused(failure);
         }
-    }
-
-    @Override
-    public Optional<String> whyNoGroups() {
-        return broker.metadata().image().allows(Capability.TOKEN_GROUPS)
-                ? Optional.empty()
-                : Optional.of(ClusterLevel.TOO_LOW_FOR_GROUPS);
     }
 
     @Override

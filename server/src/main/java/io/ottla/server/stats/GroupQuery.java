@@ -89,7 +89,7 @@ record GroupQuery(String group, CompletionStage<OptionalInt> members, Completion
     /** None unless all share coordinators answer, because a partial sum of lags would look like progress. */
     private static CompletionStage<List<Position>> startOffsets(
             Broker broker, String group, ShareGroupDescription description) {
-        PartitionSet added = broker.shares().storesLeases() ? description.added() : PartitionSet.EMPTY;
+        PartitionSet added = description.added();
         PartitionSet initialized = description.initialized().plus(added);
         List<CompletionStage<Optional<QueueFigures>>> figures = new ArrayList<>();
         List<TopicPartition> partitions = new ArrayList<>();

@@ -261,7 +261,7 @@ class RepairCommandsTest {
     }
 
     @Test
-    void anUndoFileOfAnEarlierReleaseWorksWithAWarning() throws IOException {
+    void anUndoFileWithoutAClusterWorksWithAWarning() throws IOException {
         reset("earlier", 1);
         Path undo = cluster.file("""
                 {"group":"earlier","offsets":[{"topic":"earlier","partition":0,"committedOffset":2}]}""");

@@ -138,7 +138,7 @@ class TopicReadersTest {
     }
 
     private static Authorizer authorizer(List<Acl> acls, boolean open) {
-        MetadataImage image = MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(2));
+        MetadataImage image = MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(5));
         for (Acl acl : acls) {
             image = MetadataReplay.replay(image, new MetadataEvent.SecurityChanged(new SecurityEvent.AclCreated(acl)));
         }

@@ -22,7 +22,6 @@ import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.disk.WatchedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -174,19 +173,6 @@ public final class LogDirectory implements AutoCloseable {
     /** The write-ahead log that the durable logs of this directory share. It accepts entries once it is started. */
     public WriteAheadLog writeAhead() {
         return context.writeAhead();
-    }
-
-    /** Call once the cluster has committed level 5. New notes and stamps then get names without {@code .tmp} (safety rule P5). */
-    public void useLastingNames() {
-        context.names().use();
-    }
-
-    /** Migrates the notes of at most {@code maxLogs} open logs, after {@link #useLastingNames}. It blocks. One thread at a time. */
-    public void migrateNotes(int maxLogs) {
-        int left = context.names().areUsed() ? maxLogs : 0;
-        for (Iterator<PartitionLog> open = logs.values().iterator(); left > 0 && open.hasNext(); ) {
-            left -= open.next().migrateNotes() ? 1 : 0;
-        }
     }
 
     /** The logs in this directory that no replica claims. */

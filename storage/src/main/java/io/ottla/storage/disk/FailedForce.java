@@ -1,5 +1,6 @@
 package io.ottla.storage.disk;
 
+import io.ottla.storage.earlier.TemporaryNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,11 +17,10 @@ public final class FailedForce {
 
     private FailedForce() {}
 
-    static void mark(WatchedDisk disk, Path file, IOException failure) {
+    static void mark(Disk disk, Path file, IOException failure) {
         if (file.toString().endsWith(SEGMENT)) {
             try {
-                disk.open(Path.of(file + SUFFIX + disk.names().suffix()), Disk.Mode.CREATE)
-                        .close();
+                disk.open(Path.of(file + SUFFIX), Disk.Mode.CREATE).close();
             } catch (IOException alsoFailed) {
                 failure.addSuppressed(alsoFailed);
             }
@@ -29,7 +29,7 @@ public final class FailedForce {
 
     /** Whether a file of this name is such a mark. */
     public static boolean isMark(String name) {
-        return name.endsWith(SEGMENT + SUFFIX) || name.endsWith(SEGMENT + SUFFIX + AtomicFile.TEMPORARY);
+        return TemporaryNames.lasting(name).endsWith(SEGMENT + SUFFIX);
     }
 
     /** Rewrites and fsyncs the marked segment, and deletes the mark. */

@@ -6,11 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A disk whose calls a {@link DiskWatch} sees. It marks the segments whose fsync fails. */
-public record WatchedDisk(Disk disk, DiskWatch watch, LastingNames names) implements Disk {
-    /** A disk of a directory below level 5. */
-    public WatchedDisk(Disk disk, DiskWatch watch) {
-        this(disk, watch, new LastingNames());
-    }
+public record WatchedDisk(Disk disk, DiskWatch watch) implements Disk {
 
     @Override
     public FileChannel open(Path file, Mode mode) throws IOException {

@@ -7,7 +7,6 @@
  *   <li><em>sweep</em>: a periodic pass that closes idle files.
  *   <li><em>reserve</em>: disk space that users' appends leave free, so that the node can still free space.
  *   <li><em>look, stall</em>: a look samples the disk calls that have not returned. A stall is a call that exceeds the timeout.
- *   <li><em>lasting name</em>: a file name without {@code .tmp}, used from cluster level 5.
  * </ul>
  */
 @NullMarked

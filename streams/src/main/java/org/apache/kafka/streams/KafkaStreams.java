@@ -2,7 +2,6 @@ package org.apache.kafka.streams;
 
 import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.Scheduler;
-import io.ottla.streams.runtime.earlier.SparedSettings;
 import io.ottla.streams.runtime.query.HostDirectory;
 import io.ottla.streams.runtime.query.HostedInstance;
 import io.ottla.streams.runtime.query.Hosts;
@@ -117,11 +116,11 @@ public class KafkaStreams implements AutoCloseable {
     private volatile StateListener listener;
 
     public KafkaStreams(Topology topology, Properties props) {
-        this(topology, SparedSettings.config(props));
+        this(topology, new StreamsConfig(props));
     }
 
     public KafkaStreams(Topology topology, Properties props, Time time) {
-        this(topology, SparedSettings.config(props), time);
+        this(topology, new StreamsConfig(props), time);
     }
 
     public KafkaStreams(Topology topology, Properties props, KafkaClientSupplier clients) {
@@ -129,7 +128,7 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     public KafkaStreams(Topology topology, Properties props, KafkaClientSupplier clients, Time time) {
-        this(topology, SparedSettings.config(props), clients, time);
+        this(topology, new StreamsConfig(props), clients, time);
     }
 
     public KafkaStreams(Topology topology, StreamsConfig config) {

@@ -8,7 +8,6 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.clients.ClusterClients;
-import io.ottla.limits.Capability;
 import io.ottla.parts.PartContext;
 import io.ottla.protocol.Broker;
 import io.ottla.storage.config.LogConfig;
@@ -55,15 +54,6 @@ public record TierContext(PartContext node, Broker broker, Supplier<Optional<Tie
         return broker.metadata().image();
     }
 
-    public boolean hasRepairLevel() {
-        return image().allows(Capability.TIER_REPAIR);
-    }
-
-    public static String needsRepairLevel(String what) {
-        return what + " needs level " + Capability.TIER_REPAIR.level()
-                + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'";
-    }
-
     /** The topic folders of a lost cluster, which may have had this one's id. */
     public List<String> lostFolders(Restorer restorer, String clusterId) throws IOException {
         Keys lost = new Keys(clusterId);
@@ -101,9 +91,9 @@ public record TierContext(PartContext node, Broker broker, Supplier<Optional<Tie
         return BackupSettings.of(broker.settings().get());
     }
 
-    /** Whether this node's settings ask for a backup, and the cluster's level allows it. */
+    /** Whether this node's settings ask for a backup. */
     public boolean backsUp() {
-        return broker.settings().get().getBoolean(BackupSettings.ENABLE) && image().allows(Capability.BACKUP);
+        return broker.settings().get().getBoolean(BackupSettings.ENABLE);
     }
 
     /** The topics that are tiered or are to be backed up, by name; only the named one, if there is a name. */

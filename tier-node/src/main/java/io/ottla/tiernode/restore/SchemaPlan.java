@@ -2,7 +2,6 @@ package io.ottla.tiernode.restore;
 
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.TopicImage;
-import io.ottla.limits.Capability;
 import io.ottla.registry.store.RegistrySettings;
 import io.ottla.registry.store.SchemaHistory;
 import io.ottla.tiernode.job.Action;
@@ -71,9 +70,7 @@ record SchemaPlan(Survey.Here here, Survey.Schemas found, Plan plan) {
             }
         }
         if (adoptsRecords || !found.forgotten().isEmpty()) {
-            if (here.image().allows(Capability.RESTORE_ORIGINS)) {
-                plan.change("cluster", "", "", new Action.Ask(new TierChange.SkipAhead(here.nowMs())));
-            }
+            plan.change("cluster", "", "", new Action.Ask(new TierChange.SkipAhead(here.nowMs())));
             skipIds();
         }
     }

@@ -1,12 +1,10 @@
 package io.ottla.tiernode.restore;
 
 import io.ottla.actors.controller.TierChange;
-import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
-import io.ottla.limits.Capability;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
@@ -15,7 +13,6 @@ import io.ottla.tiernode.job.Action;
 import io.ottla.tiernode.job.Job;
 import io.ottla.tiernode.job.JobReport;
 import io.ottla.tiernode.job.Plan;
-import io.ottla.tiernode.job.TierContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,9 +70,7 @@ record TopicPlan(Survey.Here here, Wish wish, Plan plan) {
         List<FoundPartition> damaged = topic.partitions().stream()
                 .filter(one -> topic.isBackup() && one.state() == FoundPartition.State.DAMAGED)
                 .toList();
-        if (topic.isBackup() && !here.image().allows(Capability.BACKUP)) {
-            plan.fail("topic", topic.name(), TierSwitch.BACKUP_LEVEL_TOO_LOW);
-        } else if (!topic.keyIds().stream().allMatch(here.backup().keys()::has)) {
+        if (!topic.keyIds().stream().allMatch(here.backup().keys()::has)) {
             wish.tellOfKey(plan, "topic", topic.name(), here.backup());
         } else if (!damaged.isEmpty()) {
             damaged.forEach(one ->
@@ -225,10 +220,6 @@ record TopicPlan(Survey.Here here, Wish wish, Plan plan) {
     /** Makes a restored topic own the objects. It takes none that was not restored (safety rule R12). */
     void takeOver(Survey.Topic surveyed, TopicImage existing) {
         FoundTopic found = surveyed.found();
-        if (!here.image().allows(Capability.TIER_REPAIR)) {
-            plan.fail("topic", found.name(), TierContext.needsRepairLevel("taking over a restored topic"));
-            return;
-        }
         if (!namesOwner(found, true)) {
             return;
         }

@@ -170,8 +170,6 @@ public record Flush(TierContext context, StatusCollector statuses, Optional<Stri
             TopicPartition partition = new TopicPartition(row.topic(), row.partition());
             if (row.blocked() != null) {
                 reasons.put(partition, Objects.requireNonNullElse(row.reason(), row.blocked()));
-            } else if (row.localStart() != null && row.unstoredMs() == null) {
-                reasons.put(partition, "its leader is of version 0.2.0, which cannot flush");
             }
         }
         Set<Uuid> stored =

@@ -4,12 +4,10 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import io.ottla.actors.config.TierSettings;
-import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.limits.Capability;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.work.PartitionStatus;
@@ -24,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -52,10 +49,6 @@ public record StatusCollector(TierContext context, PeerClient peers, Supplier<Op
             List<TierStatus.PartitionRow> partitions,
             List<BackupRows.Told> backups,
             boolean lacksState) {
-        /** Versions before 0.4.0 tell of no backup. */
-        public Share {
-            backups = Objects.requireNonNullElse(backups, List.of());
-        }
 
         static Share without(String why) {
             return new Share(why, null, List.of(), List.of(), false);
@@ -192,17 +185,13 @@ public record StatusCollector(TierContext context, PeerClient peers, Supplier<Op
                 rows.add(row != null ? row : untold(topic, partition));
             }
         }
-        boolean allowed = image.allows(Capability.TIERED_STORAGE);
         BackupRows backup = new BackupRows(context);
         Map<Integer, List<BackupRows.Told>> ofBackup = new HashMap<>();
         shares.forEach((id, share) -> ofBackup.put(id, share.backups()));
         boolean savesState = brokers.stream().anyMatch(TierStatus.BrokerRow::foundStore)
                 && shares.values().stream().noneMatch(Share::lacksState);
         return new TierStatus(
-                allowed ? null : TierSwitch.LEVEL_TOO_LOW,
-                brokers,
-                rows,
-                backup.exist(name) ? backup.join(image, name, ofBackup, rows, savesState) : null);
+                brokers, rows, backup.exist(name) ? backup.join(image, name, ofBackup, rows, savesState) : null);
     }
 
     private record Led(int leader, String topic, int partition) {}

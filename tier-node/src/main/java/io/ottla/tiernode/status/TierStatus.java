@@ -14,11 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What is where, in the whole cluster.
  *
- * @param problem why no topic can be tiered
  * @param backup null unless the backup is on, or a topic is being loaded
  */
 public record TierStatus(
-        @Nullable String problem,
         List<BrokerRow> brokers,
         List<PartitionRow> partitions,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Backup backup) {
@@ -88,7 +86,7 @@ public record TierStatus(
      * @param tieredEnd the first offset that is not in the store
      * @param lagBytes of the sealed segments that the store lacks
      * @param lagMs for how long the oldest of them has been due
-     * @param unstoredMs the age of the oldest record that the store lacks; 0 if it has all. Version 0.2.0 does not tell it
+     * @param unstoredMs the age of the oldest record that the store lacks; 0 if it has all
      * @param blocked the kind of the reason: one of {@link Blockage.Reason}, or {@code leader}
      * @param dropped how many records of the leader a restore in place would drop; null unless it has compared its log with a newer manifest
      */

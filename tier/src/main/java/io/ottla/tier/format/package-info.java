@@ -1,4 +1,4 @@
-/** The keys and formats of the objects in the store. They belong to format level 3. */
+/** The keys and formats of the objects in the store. */
 @NullMarked
 package io.ottla.tier.format;
 

@@ -1,12 +1,10 @@
 package io.ottla.tier.work;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TopicBackup;
-import io.ottla.limits.Capability;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -81,8 +79,7 @@ final class Backups {
         }
         Map<Uuid, BackupTopic> described = new HashMap<>();
         Map<TopicIdPartition, Integer> epochs = new HashMap<>();
-        if (image.allows(Capability.BACKUP)
-                && (settings.enabled() || !image.tiers().backups().isEmpty())) {
+        if (settings.enabled() || !image.tiers().backups().isEmpty()) {
             for (TopicImage topic : image.topics().all()) {
                 for (PartitionImage partition : topic.partitions()) {
                     if (partition.leader() == host.nodeId() && concerns(image, topic)) {
@@ -119,11 +116,8 @@ final class Backups {
 
     /** From any thread. */
     BackupStatus status() {
-        Optional<String> fault = host.image().allows(Capability.BACKUP)
-                ? settings.fault()
-                : Optional.of(TierSwitch.BACKUP_LEVEL_TOO_LOW);
         return new BackupStatus(
-                fault.filter(any -> settings.enabled()),
+                settings.fault().filter(any -> settings.enabled()),
                 led.values().stream()
                         .flatMap(partition -> partition.status().stream())
                         .toList(),

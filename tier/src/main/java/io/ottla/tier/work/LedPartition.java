@@ -94,7 +94,7 @@ final class LedPartition implements Rounds.Owner {
 
     /** The replica cannot lead before a rebuild, and the node cannot use the store. Another replica may, now or later (safety rule T16). */
     void giveWay() {
-        if (host.uptimeMs() >= giveWayAtMs && host.image().allows(Capability.TIER_REPAIR)) {
+        if (host.uptimeMs() >= giveWayAtMs) {
             giveWayAtMs = Long.MAX_VALUE;
             shared.commits()
                     .send(

@@ -2,11 +2,9 @@ package io.ottla.tier.work;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.TierChange;
-import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.time.Backoff;
-import io.ottla.limits.Capability;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
@@ -76,13 +74,10 @@ final class StoreKeeper {
     void tend() {
         MetadataImage image = host.image();
         long nowMs = host.uptimeMs();
-        if (image.node(host.nodeId()).isEmpty() || ClusterLevel.undecided(image)) {
+        if (image.node(host.nodeId()).isEmpty()) {
             return;
         }
-        if (!image.allows(Capability.TIERED_STORAGE)) {
-            note(TierSwitch.LEVEL_TOO_LOW);
-            firstCheck.complete(null);
-        } else if (checking && nowMs - checkedAtMs > PATIENCE_MS) {
+        if (checking && nowMs - checkedAtMs > PATIENCE_MS) {
             note("the store or the controller has not answered for " + (PATIENCE_MS / 1_000) + " s");
         } else if (!checking
                 && (nowMs >= dueMs || !checkedId.equals(image.tiers().storeId()))) {
@@ -96,7 +91,7 @@ final class StoreKeeper {
         boolean lasts =
                 trouble.filter(one -> nowMs - one.sinceMs() >= OUTAGE_MS).isPresent();
         boolean news = reported ? found && trouble.isEmpty() : lasts;
-        if (news && !reporting && image.allows(Capability.TIER_REPAIR)) {
+        if (news && !reporting) {
             reporting = true;
             commits.send(new TierChange.ReportOutage(!reported), accepted -> reporting = false);
         }

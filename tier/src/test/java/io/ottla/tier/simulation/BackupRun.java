@@ -74,7 +74,7 @@ final class BackupRun {
     Set<World.Event> run() {
         world.trace("SHAPE", cluster.shape.topicSettings());
         journal.append(new MetadataEvent.ClusterLevelRaised(
-                world.oneOf(List.of(Capability.BACKUP, Capability.WHOLE_BACKUP)).level()));
+                world.oneOf(List.of(Capability.OLDEST_LEVEL, Capability.NEWEST_LEVEL))));
         cluster.nodes.forEach(node -> node.start(cluster));
         Controller.NewTopic topic = new Controller.NewTopic(
                 Journal.TOPIC, -1, -1, Map.of(0, List.of(1, 2, 3)), cluster.shape.topicSettings());

@@ -1,7 +1,5 @@
 package io.ottla.tier.simulation;
 
-import static io.ottla.tier.simulation.Invariant.T15_NOTHING_BELOW_LEVEL_3;
-
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import io.ottla.actors.controller.AlterTiers;
@@ -17,9 +15,7 @@ import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
-import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.state.IsrChange;
-import io.ottla.limits.Capability;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,10 +53,6 @@ final class Journal {
 
     MetadataImage image() {
         return images.get(images.size() - 1);
-    }
-
-    boolean hasLevel() {
-        return image().allows(Capability.TIERED_STORAGE);
     }
 
     Optional<TopicImage> topic() {
@@ -104,11 +96,6 @@ final class Journal {
     private void append(List<MetadataEvent> events) {
         if (!events.isEmpty()) {
             images.add(MetadataReplay.replay(image(), events));
-            world.check(
-                    hasLevel() || image().tiers().equals(TiersImage.EMPTY),
-                    T15_NOTHING_BELOW_LEVEL_3,
-                    "{} is committed",
-                    events);
         }
     }
 

@@ -5,13 +5,10 @@ import static io.ottla.tier.simulation.Invariant.T11_ALL_PROGRESSES;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.TierChange;
-import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
-import io.ottla.limits.Capability;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.tier.copy.Round;
@@ -154,10 +151,7 @@ final class NodeProcess implements WorkerHost {
 
     @Override
     public MetadataImage image() {
-        MetadataImage image = journal.images.get(seen);
-        return world.breaks(BrokenRule.A_NODE_IGNORES_THE_LEVEL)
-                ? MetadataReplay.replay(image, new MetadataEvent.ClusterLevelRaised(Capability.TIERED_STORAGE.level()))
-                : image;
+        return journal.images.get(seen);
     }
 
     @Override

@@ -179,7 +179,7 @@ final class Operator {
             cluster.store.keys = new Keys("cluster-" + world.nowMs());
             journal.takenOver = restoring.get().adopted();
             journal.images.add(MetadataReplay.replay(
-                    MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(Capability.TIERED_STORAGE.level())));
+                    MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(Capability.OLDEST_LEVEL)));
             cluster.nodes.forEach(node -> node.start(cluster));
             world.note(World.Event.NEW_CLUSTER, journal.takenOver);
         }

@@ -2,7 +2,6 @@ package io.ottla.tier.simulation;
 
 import static io.ottla.tier.simulation.Invariant.T12_ONLY_THE_CLUSTERS_STORE;
 import static io.ottla.tier.simulation.Invariant.T13_A_STORE_AHEAD_IS_LEFT_ALONE;
-import static io.ottla.tier.simulation.Invariant.T15_NOTHING_BELOW_LEVEL_3;
 import static io.ottla.tier.simulation.Invariant.T1_ONLY_THE_LEADER_COMMITS;
 import static io.ottla.tier.simulation.Invariant.T3_OBJECTS_NEVER_CHANGE;
 import static io.ottla.tier.simulation.Invariant.T4_ONLY_UNNAMED_OBJECTS_GO;
@@ -38,7 +37,6 @@ final class StoreInvariants {
 
     void changing(String key, boolean jobBeganWithoutMount) {
         world.check(isOwned(key), T4_ONLY_UNNAMED_OBJECTS_GO, "{} of another cluster is changed", key);
-        world.check(journal.hasLevel(), T15_NOTHING_BELOW_LEVEL_3, "{} is changed", key);
         world.check(
                 !jobBeganWithoutMount || key.contains("/store-"),
                 T12_ONLY_THE_CLUSTERS_STORE,

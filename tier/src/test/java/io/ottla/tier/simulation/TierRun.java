@@ -25,8 +25,6 @@ final class TierRun {
     private final Producers producers;
     private final Consumers consumers;
     private final Restores restores;
-    /** Whether the cluster begins below level 3. */
-    private final boolean upgrades;
 
     TierRun(long seed, Optional<BrokenRule> broken) {
         world = new World(seed, broken);
@@ -37,22 +35,16 @@ final class TierRun {
         producers = new Producers(cluster);
         consumers = new Consumers(cluster);
         restores = new Restores(cluster);
-        upgrades = seed % 5 == 0;
     }
 
     /** Returns what has happened. Throws an {@link AssertionError} that begins with the first violated invariant. */
     Set<World.Event> run() {
         world.trace("SHAPE", cluster.shape);
 
-        journal.append(new MetadataEvent.ClusterLevelRaised(
-                upgrades ? Capability.TIERED_STORAGE.level() - 1 : Capability.TIERED_STORAGE.level()));
+        journal.append(new MetadataEvent.ClusterLevelRaised(Capability.OLDEST_LEVEL));
         cluster.nodes.forEach(node -> node.start(cluster));
         world.every(STEP_MS, this::step);
         world.faulty = true;
-        if (upgrades) {
-            world.run(3_000);
-            journal.append(new MetadataEvent.ClusterLevelRaised(Capability.TIERED_STORAGE.level()));
-        }
         world.run(FAULTS_MS);
         world.faulty = false;
         await("healing", this::isHealed);

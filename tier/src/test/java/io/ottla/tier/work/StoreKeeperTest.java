@@ -35,17 +35,15 @@ import org.slf4j.LoggerFactory;
 class StoreKeeperTest {
     private static final MetadataImage IMAGE = MetadataReplay.replay(
             MetadataImage.EMPTY,
-            List.of(
-                    new MetadataEvent.FeatureChanged("ottla.version", 3),
-                    new MetadataEvent.BrokerRegistered(
-                            1,
-                            new UUID(1, 1),
-                            "host",
-                            9092,
-                            Optional.empty(),
-                            NodeAddress.UNKNOWN,
-                            new UUID(0, 1),
-                            List.of())));
+            List.of(new MetadataEvent.BrokerRegistered(
+                    1,
+                    new UUID(1, 1),
+                    "host",
+                    9092,
+                    Optional.empty(),
+                    NodeAddress.UNKNOWN,
+                    new UUID(0, 1),
+                    List.of())));
 
     private long nowMs;
 

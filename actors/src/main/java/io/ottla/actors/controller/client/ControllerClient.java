@@ -3,16 +3,13 @@ package io.ottla.actors.controller.client;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import io.ottla.actors.controller.AlterTiers;
-import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.TierChange;
-import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.actors.controller.state.ElectionDecisions;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.limits.AuditLog;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +19,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.protocol.Errors;
 
 /**
  * The way from a node to the controller, wherever it runs. An answer that changed the metadata completes once this node's
@@ -33,7 +29,6 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class ControllerClient {
     private final RequestSender sender;
-    private final ActorSystem<?> system;
     private final MetadataCache metadata;
     private volatile BiFunction<List<Uuid>, Duration, CompletionStage<?>> beforeDeletion =
             (_, _) -> CompletableFuture.completedFuture(true);
@@ -41,7 +36,6 @@ public final class ControllerClient {
     /** A client of the controller behind this reference (a {@link ControllerProxy}). */
     public ControllerClient(ActorRef<Controller.Command> controller, ActorSystem<?> system, MetadataCache metadata) {
         this.sender = new RequestSender(controller, system);
-        this.system = system;
         this.metadata = metadata;
     }
 
@@ -113,12 +107,6 @@ public final class ControllerClient {
     /** Changes users, tokens, quotas or ACLs, in this order. Each inner list is accepted or refused as a whole. */
     public CompletionStage<List<Controller.SecurityResult>> alterSecurity(
             List<List<SecurityEvent>> changes, boolean validateOnly, Duration timeout) {
-        if (!ClusterLevel.mayStoreSecurity(metadata.image())) {
-            // The controller may be of the first release, which cannot read the request.
-            return CompletableFuture.completedFuture(Collections.nCopies(
-                    changes.size(),
-                    new Controller.SecurityResult(Errors.UNSUPPORTED_VERSION, ClusterLevel.TOO_LOW_FOR_SECURITY)));
-        }
         return RequestBatches.all(
                         RequestBatches.ofSecurity(changes),
                         batch -> sender.<Controller.SecurityAltered>untilAnswered(
@@ -183,12 +171,6 @@ public final class ControllerClient {
 
     /** Asks for the balancer's plan and progress. */
     public CompletionStage<Controller.BalanceDescribed> describeBalance(Duration timeout) {
-        if (!BalanceBoard.of(system).hasBalancer(metadata.image())) {
-            return CompletableFuture.completedFuture(new Controller.BalanceDescribed(
-                    Errors.UNSUPPORTED_VERSION,
-                    "The controller is starting, or its node runs a version without a balancer: upgrade every node.",
-                    Optional.empty()));
-        }
         return sender.untilAnswered(Controller.DescribeBalance::new, timeout);
     }
 

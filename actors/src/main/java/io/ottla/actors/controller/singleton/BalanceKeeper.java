@@ -31,7 +31,6 @@ import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.time.Uptime;
 import io.ottla.balance.BalanceStatus;
-import io.ottla.limits.Capability;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,8 +38,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +71,6 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
     private final List<DescribeBalance> laterAskers = new ArrayList<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private BalanceSettings settings;
-    private Map<UUID, Integer> reads = Map.of();
     private KnownDisks disks = KnownDisks.NONE;
     private Map<Integer, Allowance> allowances = Map.of();
     private @Nullable ReportCollector collecting;
@@ -111,8 +107,8 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
     /** What it is told. */
     sealed interface Command {}
 
-    /** This is the metadata now, and the levels that the processes read. */
-    record Advanced(MetadataImage image, Map<UUID, Integer> reads) implements Command {}
+    /** This is the metadata now. */
+    record Advanced(MetadataImage image) implements Command {}
 
     /** A second has passed, in which the processes of these brokers answered. */
     record Observed(Set<Integer> answering, KnownVotes votes) implements Command {}
@@ -144,10 +140,8 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
     }
 
     private Behavior<Command> onAdvanced(Advanced advanced) {
-        boolean changed = !BalanceDecisions.isAsPlanned(advanced.image(), image)
-                || (!advanced.reads().equals(reads) && !image.allows(Capability.BALANCER));
+        boolean changed = !BalanceDecisions.isAsPlanned(advanced.image(), image);
         image = advanced.image();
-        reads = advanced.reads();
         balancer.follow(image, Uptime.ms());
         if (changed) {
             settings = BalanceSettings.of(host.settings(), image);
@@ -187,7 +181,7 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
         askers.addAll(laterAskers);
         laterAskers.clear();
         List<BrokerImage> asked =
-                image.brokers().values().stream().filter(this::reports).toList();
+                image.brokers().values().stream().filter(BalanceKeeper::reports).toList();
         ReportCollector collector = new ReportCollector(++rounds, image, asked);
         collecting = collector;
         for (BrokerImage broker : asked) {
@@ -198,20 +192,8 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
         return collector.isComplete() ? endRound() : this;
     }
 
-    /** Below level 3, only a process that says so can read the balancer's messages. */
-    private boolean reports(BrokerImage broker) {
-        return knowsBalancer(broker) && !broker.fenced() && !broker.control().equals(NodeAddress.UNKNOWN);
-    }
-
-    /** A process that has not answered this controller yet may still turn out to report. */
-    private boolean isOlder(BrokerImage broker) {
-        return broker.control().equals(NodeAddress.UNKNOWN)
-                || (!knowsBalancer(broker) && reads.containsKey(broker.incarnation()));
-    }
-
-    private boolean knowsBalancer(BrokerImage broker) {
-        return image.allows(Capability.BALANCER)
-                || Capability.BALANCER.isAllowedAt(reads.getOrDefault(broker.incarnation(), 0));
+    private static boolean reports(BrokerImage broker) {
+        return !broker.fenced() && !broker.control().equals(NodeAddress.UNKNOWN);
     }
 
     private void tell(BrokerImage broker, BrokerLink.FromBalancer message) {
@@ -257,11 +239,7 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
             disks = reported;
             guardian.tell(reported);
         }
-        Set<Integer> older = basis.brokers().values().stream()
-                .filter(this::isOlder)
-                .map(BrokerImage::id)
-                .collect(Collectors.toSet());
-        Round round = balancer.round(basis, collected.reports(), older, ofBasis, nowMs);
+        Round round = balancer.round(basis, collected.reports(), ofBasis, nowMs);
         round.directories()
                 .forEach((id, replicas) -> basis.liveBroker(id)
                         .ifPresent(broker -> tell(broker, new PlaceReplicas(epoch, broker.incarnation(), replicas))));

@@ -27,7 +27,6 @@ import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.remote.NodeAddress;
-import io.ottla.limits.Capability;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,7 +63,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
     /** The highest level of ottla.version that registered processes have said they read. */
     private final Map<UUID, Integer> reads = new HashMap<>();
 
-    /** The logs with a hole, of each process that checks its logs and has opened them all. */
+    /** The logs with a hole, of each process that has opened all its logs. */
     private final Map<UUID, List<DamagedLog>> damage = new HashMap<>();
 
     /** What the processes cannot do, as of their last answers. */
@@ -167,17 +166,13 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             unready.retainAll(reads.keySet());
             clocks.retain(reads.keySet());
         }
-        tellBalancer();
+        balancer.tell(new BalanceKeeper.Advanced(image));
         if (first) {
             image.nodes().values().forEach(this::beat);
             gone.lookAtAll(image);
             fenceDowned();
         }
         return this;
-    }
-
-    private void tellBalancer() {
-        balancer.tell(new BalanceKeeper.Advanced(image, Map.copyOf(reads)));
     }
 
     /** A downed node restarts as another incarnation, so its broker gets no new interval (safety rule M2). */
@@ -206,7 +201,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         questions.due(image, now).forEach(id -> image.node(id).ifPresent(this::askForLogs));
         if (now >= tendAtMs) {
             tendAtMs = now + TEND_EVERY_MS;
-            guardian.tell(new KnownStalls(now, timing.stallMs(), stalls, older()));
+            guardian.tell(new KnownStalls(now, timing.stallMs(), stalls));
             guardian.tell(new KnownDamage(damage));
             guardian.tell(new Controller.Tend(now, reads, starting(now)));
             KnownVotes votes = votes();
@@ -237,17 +232,9 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
                 .collect(Collectors.toSet());
     }
 
-    private Set<UUID> older() {
-        return reads.keySet().stream()
-                .filter(process -> !Capability.LOG_REPORTS.isAllowedAt(reads.getOrDefault(process, 0)))
-                .collect(Collectors.toSet());
-    }
-
     private void askForLogs(BrokerImage broker) {
-        if (Capability.LOG_REPORTS.isAllowedAt(reads.getOrDefault(broker.incarnation(), 0))) {
-            NodeActors.<BrokerLink.AskLogs>at(getContext().getSystem(), broker.control(), BrokerLink.NODE)
-                    .tell(new BrokerLink.AskLogs(broker.incarnation(), guardian.narrow()));
-        }
+        NodeActors.<BrokerLink.AskLogs>at(getContext().getSystem(), broker.control(), BrokerLink.NODE)
+                .tell(new BrokerLink.AskLogs(broker.incarnation(), guardian.narrow()));
     }
 
     private Behavior<Command> onLooksGone(LooksGone looks) {
@@ -299,13 +286,9 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         long now = nowMs();
         book.heard(broker.id(), broker.incarnation(), now);
         answer.timeMs().ifPresent(timeMs -> clocks.heard(broker.incarnation(), timeMs, now));
-        if (reads.put(broker.incarnation(), answer.level()) == null) {
-            tellBalancer();
-        }
-        if (answer.ready() && Capability.LOG_REPORTS.isAllowedAt(answer.level())) {
-            damage.put(broker.incarnation(), answer.damaged());
-        }
+        reads.put(broker.incarnation(), answer.level());
         if (answer.ready()) {
+            damage.put(broker.incarnation(), answer.damaged());
             unready.remove(broker.incarnation());
         } else {
             unready.add(broker.incarnation());

@@ -18,6 +18,7 @@ import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.AfterStop;
+import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.EventsAndReply;
 import io.ottla.actors.controller.state.ProducerIdRange;
@@ -25,6 +26,7 @@ import io.ottla.actors.controller.state.feed.RecentEvents;
 import io.ottla.actors.journal.NewerJournalException;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.state.VoterAt;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -48,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * for one journal session; a failed write ends it, and the guardian takes over again.
  */
 final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, MetadataEvent, MetadataImage> {
-    private static final PersistenceId ID = PersistenceId.ofUniqueId("controller");
+    private static final PersistenceId ID = PersistenceId.ofUniqueId(MetadataImage.PERSISTENCE_ID);
     private static final int SNAPSHOTS_KEPT = 2;
 
     private final ActorContext<Command> context;
@@ -174,9 +176,7 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
         term.feed().tell(new MetadataFeed.Recovered(image, recent));
         List<MetadataEvent> elected = new ArrayList<>();
         elected.add(new MetadataEvent.ControllerElected(term.nodeId(), term.epoch()));
-        if (image.sequenceNr() == 0) {
-            elected.addAll(decisions.begin());
-        }
+        elected.addAll(ClusterLevel.atElection(image));
         elected.addAll(decisions.recovered(image, term.epoch(), voters(), Instant.now()));
         elected.addAll(ProducerIdRange.drawnIfMissing(image, new SecureRandom()));
         String transport = context.getSystem().settings().config().getString("akka.remote.artery.transport");
@@ -185,6 +185,13 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
         elected.addAll(LinkSecrets.reencrypt(image, secret));
         elected.addAll(AfterStop.skips(MetadataReplay.replay(image, elected), Instant.now(), formedAt()));
         return Effect().persist(elected).thenRun(after -> {
+            if (ClusterLevel.migrates(image)) {
+                context.getLog()
+                        .info(
+                                "migrated the cluster from format level {} to {}",
+                                Feature.storedLevel(image),
+                                Feature.storedLevel(after));
+            }
             publish(after, elected);
             tellFree();
         });

@@ -4,7 +4,6 @@ import io.ottla.actors.journal.state.WriterId;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Recoveries;
-import io.ottla.limits.Capability;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,9 +33,7 @@ public final class AfterRecovery {
         int seconds = after.seconds() - before.seconds();
         List<MetadataEvent> events = new ArrayList<>(after.stored());
         events.add(new MetadataEvent.ProducerIdsAllocated(after.firstProducerId()));
-        if (image.allows(Capability.SKIPPED_EPOCHS)) {
-            events.add(new MetadataEvent.LeaderEpochsSkipped(LEADER_EPOCHS + seconds));
-        }
+        events.add(new MetadataEvent.LeaderEpochsSkipped(LEADER_EPOCHS + seconds));
         return events;
     }
 

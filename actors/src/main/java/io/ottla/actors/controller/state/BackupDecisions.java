@@ -33,9 +33,6 @@ final class BackupDecisions {
     private BackupDecisions() {}
 
     static List<MetadataEvent> events(MetadataImage image, int broker, TierChange change) {
-        if (!image.allows(Capability.BACKUP)) {
-            throw new CommandRejectedException(Errors.INVALID_REQUEST, TierSwitch.BACKUP_LEVEL_TOO_LOW);
-        }
         if (change instanceof TierChange.SwitchCopy wanted) {
             wanted.leaderEpoch()
                     .ifPresent(epoch -> requireLeader(image, broker, wanted.topicId(), wanted.partition(), epoch));

@@ -20,7 +20,6 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,9 +58,6 @@ public final class BalanceDecisions {
         List<MetadataEvent> events = new ArrayList<>(isAsPlanned(image, basis) ? repairs(image, orders) : List.of());
         if (!events.isEmpty()) {
             lastStartAt = image.sequenceNr();
-        }
-        if (!image.allows(Capability.BALANCER)) {
-            return new EventsAndReply(events, _ -> {});
         }
         EventsAndReply balanced = balance(MetadataReplay.replay(image, events), command, image.sequenceNr());
         events.addAll(balanced.events());

@@ -15,7 +15,6 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.balance.BalanceOrder;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -60,10 +59,6 @@ final class BalanceRequests {
     private List<MetadataEvent> events(MetadataImage image, String name, String argument) {
         BalanceOrder order = BalanceOrder.named(name)
                 .orElseThrow(() -> invalid("The balancer knows no such order; use 'ottla cluster balance'."));
-        boolean undoes = order == BalanceOrder.CANCEL || order == BalanceOrder.UNCORDON;
-        if (!undoes && !image.allows(Capability.BALANCER)) {
-            throw invalid("The balancer's " + BalanceRun.LEVEL_TOO_LOW + ".");
-        }
         BalanceRun run = BalanceRun.of(image);
         return switch (order) {
             case EXECUTE ->

@@ -10,25 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Decides the level of {@link Feature#OTTLA_VERSION}, which sets the formats of the metadata and of the messages between nodes. A broker
  * that cannot read those formats may not register.
  *
- * <p>A new cluster begins with the highest level that all of its first nodes read ({@link FirstLevel}). After an upgrade it keeps its level
- * until the operator raises it. The level never goes down.
+ * <p>A new cluster begins with the newest level. After an upgrade it keeps its level until the operator raises it, or migrates if that level
+ * is below {@link Capability#OLDEST_LEVEL}. The level never goes down.
  */
 public final class ClusterLevel {
-    /** The message for a cluster whose level is too low to store security state. It names the remedy. */
-    public static final String TOO_LOW_FOR_SECURITY =
-            "Users, ACLs, quotas and delegation tokens need level " + Capability.SECURITY.level()
-                    + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
-
-    /** The message for a cluster whose level is too low to use the groups of tokens. It names the remedy. */
-    public static final String TOO_LOW_FOR_GROUPS =
-            "Groups (ottla.token.groups.claim) need level " + Capability.TOKEN_GROUPS.level() + " of ottla.version,"
-                    + " because older nodes ignore them: upgrade every node, then run 'ottla cluster level --raise'.";
 
     /** The message for a cluster whose level is too low to keep an old password. It names the remedy. */
     public static final String TOO_LOW_FOR_OLD_PASSWORDS =
@@ -36,55 +26,23 @@ public final class ClusterLevel {
                     + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
 
     private static final String KEY = Feature.OTTLA_VERSION.key();
-    private static final int FIRST = Feature.OTTLA_VERSION.min();
-    private static final int NEWEST = Feature.OTTLA_VERSION.max();
 
     private ClusterLevel() {}
 
     /**
-     * The events that the first controller of a new cluster writes. If several nodes begin the cluster, their number is stored as a
-     * negative level. {@link FirstLevel} then decides the real level once they have registered.
+     * What a controller writes before anything else: the level of a new cluster, or the migration of an old one. The migration is this one
+     * event, so a crash leaves either level. It waits for no broker; one that returns with an older version cannot register.
      */
-    static List<MetadataEvent> begin(int nodes) {
-        return nodes <= 1 ? settleAt(NEWEST) : List.of(new MetadataEvent.FeatureChanged(KEY, -nodes));
-    }
-
-    /** The events that give a new cluster this level. Level 1 uses an event that the first release can read. */
-    static List<MetadataEvent> settleAt(int level) {
-        if (level == FIRST) {
-            return List.of(new MetadataEvent.FeatureChanged(KEY, FIRST));
+    public static List<MetadataEvent> atElection(MetadataImage image) {
+        if (image.sequenceNr() == 0) {
+            return List.of(new MetadataEvent.ClusterLevelRaised(Capability.NEWEST_LEVEL), BalanceRun.ofNewCluster());
         }
-        MetadataEvent raised = new MetadataEvent.ClusterLevelRaised(level);
-        return Capability.BALANCER.isAllowedAt(level) ? List.of(raised, BalanceRun.ofNewCluster()) : List.of(raised);
+        return migrates(image) ? List.of(new MetadataEvent.ClusterLevelRaised(Capability.OLDEST_LEVEL)) : List.of();
     }
 
-    /** How many nodes begin the cluster, while its level is undecided; 0 or less afterwards. */
-    static int firstNodes(MetadataImage image) {
-        return -image.features().getOrDefault(KEY, 0);
-    }
-
-    /** Whether the level allows users, ACLs, quotas and tokens, or is not decided yet. */
-    public static boolean mayStoreSecurity(MetadataImage image) {
-        return undecided(image) || image.allows(Capability.SECURITY);
-    }
-
-    /** Whether the cluster is new and still waits for its first nodes. */
-    public static boolean undecided(MetadataImage image) {
-        return firstNodes(image) > 0;
-    }
-
-    /**
-     * Checks that the cluster may store a security event.
-     *
-     * @throws CommandRejectedException if the level is too low, or not decided yet
-     */
-    static void requireForSecurity(MetadataImage image) {
-        if (undecided(image)) {
-            throw new CommandRejectedException(Errors.NOT_CONTROLLER, "The cluster is still forming; try again.");
-        }
-        if (!mayStoreSecurity(image)) {
-            throw new CommandRejectedException(Errors.UNSUPPORTED_VERSION, TOO_LOW_FOR_SECURITY);
-        }
+    /** Whether this is the metadata of a cluster that has yet to migrate. */
+    public static boolean migrates(MetadataImage image) {
+        return image.sequenceNr() > 0 && Feature.storedLevel(image) < Capability.OLDEST_LEVEL;
     }
 
     /** Why the level cannot be raised to {@code level}; empty if it can. */
@@ -102,24 +60,19 @@ public final class ClusterLevel {
                     "Broker " + broker.id() + " does not answer, so its version is not known: start it, or take"
                             + " it out of the cluster with 'ottla cluster decommission " + broker.id() + "'.");
         }
-        return read(known) >= level
+        return known >= level
                 ? Optional.empty()
-                : Optional.of("Broker " + broker.id() + " runs a version of Ottla that reads only up to " + read(known)
+                : Optional.of("Broker " + broker.id() + " runs a version of Ottla that reads only up to " + known
                         + ": upgrade it first.");
     }
 
-    /** Why a process that reads only up to level {@code reads} must not register; empty if it may. */
+    /** Why a process that reads only up to level {@code reads} must not register; empty if it may. The preview of 0.1.0 reports 0. */
     static Optional<String> whyNotRegister(MetadataImage image, int reads) {
         int level = Feature.OTTLA_VERSION.level(image);
-        return read(reads) >= level
+        return reads >= level
                 ? Optional.empty()
                 : Optional.of("the cluster has level " + level + " of " + KEY
-                        + ", and this version of Ottla reads only up to " + read(reads)
+                        + ", and this version of Ottla reads only up to " + Math.max(1, reads)
                         + ": start this node with a newer version");
-    }
-
-    /** The highest level that a process reads, from the level that it has reported. The first release reports none, and reads level 1. */
-    static int read(int told) {
-        return Math.max(FIRST, told);
     }
 }

@@ -52,13 +52,11 @@ public final class ControllerDecisions {
     private final DamageDecisions damages;
     private final ReassignmentDecisions reassignments;
     private final SecurityDecisions security;
-    private final FirstLevel firstLevel = new FirstLevel();
     private final MoveThrottle moveThrottle = new MoveThrottle();
     private final Upkeep upkeep;
     private final BrokerLoads loads = new BrokerLoads();
     private final BalanceDecisions balance;
     private final BalanceRequests balanceRequests;
-    private final int firstNodes;
     private final Map<Class<?>, BiFunction<MetadataImage, Controller.Command, EventsAndReply>> byCommand =
             new HashMap<>();
 
@@ -67,18 +65,8 @@ public final class ControllerDecisions {
 
     private KnownVotes votes = KnownVotes.NONE;
 
-    /** Decides with these defaults and this random generator. A new cluster is begun by one node. */
+    /** Decides with these defaults and this random generator. */
     public ControllerDecisions(ControllerDefaults defaults, RandomGenerator random) {
-        this(defaults, random, 1);
-    }
-
-    /**
-     * Decides with these defaults and this random generator.
-     *
-     * @param firstNodes how many nodes begin the cluster, if it is new
-     */
-    public ControllerDecisions(ControllerDefaults defaults, RandomGenerator random, int firstNodes) {
-        this.firstNodes = firstNodes;
         PartitionRules rules = new PartitionRules(
                 defaults.rules().minInSync(), defaults.rules().unclean(), reportedLogs, stallBook);
         security = new SecurityDecisions(new UserDecisions(defaults.users()));
@@ -97,11 +85,6 @@ public final class ControllerDecisions {
         balance = new BalanceDecisions(rules);
         balanceRequests = new BalanceRequests(rules, loads);
         listDecisions();
-    }
-
-    /** What the first controller of a new cluster writes. */
-    public List<MetadataEvent> begin() {
-        return ClusterLevel.begin(firstNodes);
     }
 
     /**
@@ -277,12 +260,7 @@ public final class ControllerDecisions {
     }
 
     private EventsAndReply register(MetadataImage image, Controller.RegisterBroker broker) {
-        reportedLogs.reads(broker.incarnation(), broker.level());
-        List<MetadataEvent> events = new ArrayList<>(firstLevel.asked(image, broker));
-        MetadataImage settled = MetadataReplay.replay(image, events);
-        EventsAndReply verdict = security.register(settled, broker, registrations.register(settled, broker));
-        events.addAll(verdict.events());
-        return new EventsAndReply(events, verdict.reply());
+        return security.register(image, broker, registrations.register(image, broker));
     }
 
     private List<MetadataEvent> tend(MetadataImage image, Controller.Tend tend) {
@@ -290,9 +268,8 @@ public final class ControllerDecisions {
         elections.starting(tend.starting());
         loads.count(image);
 
-        List<MetadataEvent> events = new ArrayList<>(firstLevel.tend(image, tend));
-        events.addAll(logs.tend(MetadataReplay.replay(image, events), tend));
-        events.addAll(upkeep.tend(MetadataReplay.replay(image, events), tend.nowMs()));
+        logs.tend(image, tend);
+        List<MetadataEvent> events = new ArrayList<>(upkeep.tend(image, tend.nowMs()));
         events.addAll(SecretDecisions.advance(image));
         events.addAll(VacatedBrokers.tend(image));
         events.addAll(moveThrottle.lift(image, tend.nowMs()));
@@ -303,7 +280,7 @@ public final class ControllerDecisions {
         moveThrottle.asked(change);
         ConfigResource resource = change.resource();
         if (resource.equals(NodeSecret.PLACE)) {
-            return SecretDecisions.alter(image, change, reads);
+            return SecretDecisions.alter(image, change);
         }
         if (resource.equals(BalanceRun.PLACE)) {
             return balanceRequests.alter(image, change);

@@ -12,7 +12,6 @@ import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -74,12 +73,12 @@ final class DamageDecisions {
     }
 
     /**
-     * Whether the damaged replica may be copied again now. Level 1 cannot store that decision. A repair that would take the ISR below
+     * Whether the damaged replica may be copied again now. A repair that would take the ISR below
      * min.insync.replicas waits for the replicas that are catching up.
      */
     private static boolean mayRepair(
             BrokerStates brokers, PartitionImage partition, PartitionRules rules, int damaged) {
-        if (!brokers.read(Capability.REPLICA_DETAILS) || partition.isToBeCopied(damaged)) {
+        if (partition.isToBeCopied(damaged)) {
             return false;
         }
         return !partition.isr().contains(damaged)

@@ -34,12 +34,6 @@ final class FeatureDecisions {
                 if (update.level() == feature.level(image)) {
                     continue;
                 }
-                if (!feature.isOffered(image)) {
-                    throw refusal(
-                            update,
-                            "It needs level " + feature.neededLevel()
-                                    + " of ottla.version: run 'ottla cluster level --raise'.");
-                }
                 if (feature == Feature.OTTLA_VERSION) {
                     events.add(raise(image, update, reads));
                 } else {

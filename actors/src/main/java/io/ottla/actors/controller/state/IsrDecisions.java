@@ -25,8 +25,7 @@ import org.apache.kafka.common.protocol.Errors;
  * Decides the ISR changes that leaders propose. A change is a compare-and-set on the partition epoch (KIP-497). Each proposed replica's
  * broker must be unfenced (KIP-841), and still be the process that the leader talked to (KIP-903).
  *
- * <p>A leader whose disk is full proposes an ISR without itself, and a member of that ISR is elected. Older controllers refuse that as
- * invalid.
+ * <p>A leader whose disk is full proposes an ISR without itself, and a member of that ISR is elected.
  */
 final class IsrDecisions {
     private final PartitionRules defaults;

@@ -3,7 +3,6 @@ package io.ottla.actors.controller.state;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.StallReport;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -12,12 +11,9 @@ import java.util.UUID;
  * @param nowMs a clock that never goes back
  * @param stallMs how long something has stood still before it is reported
  * @param byProcess by incarnation, for each process that has named any
- * @param older the processes of versions that name no stalls
  */
-public record KnownStalls(long nowMs, long stallMs, Map<UUID, StallReport> byProcess, Set<UUID> older)
-        implements Controller.Internal {
+public record KnownStalls(long nowMs, long stallMs, Map<UUID, StallReport> byProcess) implements Controller.Internal {
     public KnownStalls {
         byProcess = Map.copyOf(byProcess);
-        older = Set.copyOf(older);
     }
 }

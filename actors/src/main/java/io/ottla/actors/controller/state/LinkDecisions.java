@@ -8,7 +8,6 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.mirror.LinkSecrets;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,10 +35,6 @@ final class LinkDecisions {
     }
 
     private static List<MetadataEvent> events(MetadataImage image, ConfigChange change, TopicDecisions topics) {
-        if (!image.allows(Capability.LINKS)) {
-            throw LinkArguments.invalid("Links need level " + Capability.LINKS.level()
-                    + " of ottla.version. Upgrade all nodes, then raise it with 'ottla cluster level'.");
-        }
         String path = change.resource().name();
         LinkArguments arguments = new LinkArguments(change.values());
         Optional<String> topic = Links.child(Links.MIRRORS, path);

@@ -2,10 +2,8 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.LogsReported;
-import io.ottla.actors.controller.state.partition.BrokerStates;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.PartitionSweep;
-import io.ottla.actors.controller.state.partition.ReportedLogs;
 import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
@@ -16,7 +14,6 @@ import org.apache.kafka.common.Uuid;
 final class LogDecisions {
     private final PartitionRules rules;
     private final UpkeepSettings settings;
-    private boolean awaited = true;
 
     LogDecisions(PartitionRules rules, UpkeepSettings settings) {
         this.rules = rules;
@@ -28,14 +25,9 @@ final class LogDecisions {
         return new PartitionSweep(image, rules).at(rules.logs().add(image, reported), draft -> draft);
     }
 
-    /** Ends the waits that have expired. If a process of an older version has appeared, all waiting elections are held at once. */
-    List<MetadataEvent> tend(MetadataImage image, Controller.Tend tend) {
+    /** Ends the waits that have expired. */
+    void tend(MetadataImage image, Controller.Tend tend) {
         rules.logs().tend(image, tend, settings.electionWaitMs(image), id -> electsUncleanly(image, id));
-        boolean before = awaited;
-        awaited = rules.logs().areAwaited(new BrokerStates(image));
-        return before && !awaited
-                ? new PartitionSweep(image, rules).every(ReportedLogs::areWanted, draft -> draft)
-                : List.of();
     }
 
     private boolean electsUncleanly(MetadataImage image, Uuid topicId) {

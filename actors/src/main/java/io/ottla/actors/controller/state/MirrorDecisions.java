@@ -14,7 +14,6 @@ import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +81,8 @@ final class MirrorDecisions {
     }
 
     /** Marks the partition as making its first copy. That copy begins with the source's oldest records, which expire next. */
-    private MirroredPartition copying(MirroredPartition state) {
-        return state.withFirstCopy(image.allows(Capability.FIRST_COPY));
+    private static MirroredPartition copying(MirroredPartition state) {
+        return state.withFirstCopy(true);
     }
 
     private MirrorDraft attach(TopicImage topic) {

@@ -15,7 +15,6 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -79,7 +78,7 @@ final class ReassignmentDecisions {
         List<MetadataEvent> events = new ArrayList<>(
                 target.size() == copies
                         ? events(draft)
-                        : withFactor(image, topic, partition, target.size(), events(draft.meantToHave(target.size()))));
+                        : withFactor(topic, partition, target.size(), events(draft.meantToHave(target.size()))));
         events.addAll(VacatedBrokers.add(
                 image,
                 partition.replicas().stream().filter(id -> !target.contains(id)).toList()));
@@ -95,10 +94,8 @@ final class ReassignmentDecisions {
      * later get the topic's factor.
      */
     private static List<MetadataEvent> withFactor(
-            MetadataImage image, TopicImage topic, PartitionImage changed, int size, List<MetadataEvent> events) {
-        int factor = new BrokerStates(image).read(Capability.REPLICA_DETAILS)
-                ? commonSize(topic, changed, size)
-                : largestSize(topic, changed, size);
+            TopicImage topic, PartitionImage changed, int size, List<MetadataEvent> events) {
+        int factor = commonSize(topic, changed, size);
         List<MetadataEvent> result = new ArrayList<>(events);
         if (factor != topic.replicationFactor()) {
             result.add(new MetadataEvent.ReplicationFactorChanged(topic.id(), factor));
@@ -111,13 +108,6 @@ final class ReassignmentDecisions {
         return others(topic, changed).allMatch(other -> topic.wantedReplicas(other) == size)
                 ? size
                 : topic.replicationFactor();
-    }
-
-    /** The topic's factor if partitions cannot store their own: that of the largest partition. Healing then grows the smaller ones. */
-    private static int largestSize(TopicImage topic, PartitionImage changed, int size) {
-        return others(topic, changed)
-                .mapToInt(other -> Copies.present(topic, other))
-                .reduce(size, Math::max);
     }
 
     private static Stream<PartitionImage> others(TopicImage topic, PartitionImage changed) {
@@ -143,7 +133,7 @@ final class ReassignmentDecisions {
         int copies = Copies.afterCancel(topic, partition, brokers);
         return copies == partition.copies()
                 ? events(draft)
-                : withFactor(image, topic, partition, copies, events(draft.meantToHave(copies)));
+                : withFactor(topic, partition, copies, events(draft.meantToHave(copies)));
     }
 
     private PartitionDraft draft(MetadataImage image, TopicImage topic, PartitionImage partition) {

@@ -14,7 +14,6 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -49,7 +48,7 @@ final class RegistrationDecisions {
         Optional<String> unfit =
                 ClusterLevel.whyNotRegister(image, wanted.level()).or(() -> whyNotWithoutBroker(image, wanted));
         if (unfit.isPresent()) {
-            // This is the only error that the first release shows to its operator.
+            // Nodes of every release show this error to their operator.
             return new EventsAndReply(
                     List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, unfit.get()));
         }
@@ -100,9 +99,6 @@ final class RegistrationDecisions {
     private static Optional<String> whyNotWithoutBroker(MetadataImage image, RegisterBroker wanted) {
         if (wanted.brokerless().isEmpty()) {
             return Optional.empty();
-        }
-        if (!image.allows(Capability.BROKERLESS_NODES)) {
-            return Optional.of(BrokerlessEntry.LEVEL_TOO_LOW);
         }
         if (image.brokers().containsKey(wanted.id())) {
             return Optional.of(BrokerlessEntry.whyNotOf(wanted.id()));
@@ -171,10 +167,10 @@ final class RegistrationDecisions {
                 && before.port() == wanted.port();
     }
 
-    /** Unfences a registered process, unless it is in controlled shutdown or the cluster's level is undecided. */
+    /** Unfences a registered process, unless it is in controlled shutdown. */
     List<MetadataEvent> ready(MetadataImage image, BrokerReady ready) {
         return registered(image, ready.id(), ready.incarnation())
-                .filter(broker -> !broker.inControlledShutdown() && !ClusterLevel.undecided(image))
+                .filter(broker -> !broker.inControlledShutdown())
                 .map(broker -> brokers.ready(image, ready))
                 .orElse(List.of());
     }

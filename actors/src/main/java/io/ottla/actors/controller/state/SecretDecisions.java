@@ -8,33 +8,19 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.SecretReplacement;
 import io.ottla.actors.mirror.LinkSecrets;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Decides when a {@link SecretReplacement} begins and takes its steps. */
 final class SecretDecisions {
     private SecretDecisions() {}
 
-    /**
-     * Decides the request for a replacement, a node's confirmation, or a {@link ClusterMark}.
-     *
-     * @param reads the level that each living process reads
-     */
-    static Decision<ConfigResult> alter(MetadataImage image, ConfigChange change, Map<UUID, Integer> reads) {
+    /** Decides the request for a replacement, a node's confirmation, or a {@link ClusterMark}. */
+    static Decision<ConfigResult> alter(MetadataImage image, ConfigChange change) {
         SecretReplacement replacement = SecretReplacement.of(image);
         Optional<String> secret = change.values().getOrDefault(SecretReplacement.REPLACE, Optional.empty());
-        Optional<String> obstacle = secret.isPresent() && !image.allows(Capability.SECRET_REPLACEMENT)
-                ? ClusterLevel.whyNot(image, Capability.SECRET_REPLACEMENT.level(), reads)
-                : Optional.empty();
-        if (obstacle.isPresent()) {
-            return new Decision<>(
-                    List.of(), new ConfigResult(change.resource(), Errors.INVALID_REQUEST, obstacle.get()));
-        }
         List<MetadataEvent> events =
                 new ArrayList<>(secret.map(replacement::begin).orElseGet(() -> replacement.confirm(change.values())));
         events.addAll(ClusterMark.events(image, change.values()));

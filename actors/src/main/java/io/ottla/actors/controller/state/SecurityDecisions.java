@@ -94,7 +94,6 @@ final class SecurityDecisions {
     }
 
     private List<MetadataEvent> events(MetadataImage image, List<SecurityEvent> change) {
-        ClusterLevel.requireForSecurity(image);
         List<MetadataEvent> events = new ArrayList<>();
         for (SecurityEvent event : change) {
             check(image.security(), event);

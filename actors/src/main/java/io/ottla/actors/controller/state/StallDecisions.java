@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Moves the leaderships of stalled replicas, and takes them out of the ISRs that can spare them (safety rule M11). */
@@ -32,8 +31,7 @@ final class StallDecisions {
                 .forEach((process, report) ->
                         brokers.idOf(process).filter(active::contains).ifPresent(id -> reports.put(id, report)));
         StallBook book = defaults.stalls();
-        book.observe(
-                active, reports, leader -> followersOf(image, leader, known.older()), known.stallMs(), known.nowMs());
+        book.observe(active, reports, leader -> followersOf(image, leader), known.stallMs(), known.nowMs());
         return active.stream().allMatch(book::isWell)
                 ? List.of()
                 : new PartitionSweep(image, defaults)
@@ -42,16 +40,14 @@ final class StallDecisions {
                                 PartitionDraft::withoutStalled);
     }
 
-    private static Set<Integer> followersOf(MetadataImage image, int leader, Set<UUID> older) {
+    private static Set<Integer> followersOf(MetadataImage image, int leader) {
         return image.topics().all().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .filter(partition -> partition.leader() == leader)
                 .flatMap(partition -> partition.isr().stream())
                 .distinct()
                 .filter(replica -> replica != leader)
-                .filter(replica -> image.node(replica)
-                        .filter(node -> !older.contains(node.incarnation()))
-                        .isPresent())
+                .filter(replica -> image.node(replica).isPresent())
                 .collect(Collectors.toSet());
     }
 }

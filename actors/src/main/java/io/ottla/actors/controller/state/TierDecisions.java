@@ -14,7 +14,6 @@ import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
-import io.ottla.limits.Capability;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,6 @@ final class TierDecisions {
 
     Decision<AlterTiers.Result> alter(MetadataImage image, AlterTiers request, TierChange change) {
         try {
-            TierSwitch.requireLevel(image);
             if (image.node(request.brokerId())
                     .filter(broker -> broker.epoch() == request.brokerEpoch())
                     .isEmpty()) {
@@ -169,12 +167,11 @@ final class TierDecisions {
         MetadataImage created = MetadataReplay.replay(image, events);
         TopicImage topic = created.topics().topic(restore.topic().name()).orElseThrow();
         boolean tiered = created.tiers().topic(topic.id()).enabled();
-        if (!(tiered || image.allows(Capability.BACKUP))
-                || topic.partitions().size() != restore.pointers().size()) {
+        if (topic.partitions().size() != restore.pointers().size()) {
             throw new CommandRejectedException(Errors.INVALID_REQUEST, "The manifests describe no tiered topic.");
         }
         List<TierEvent> changes = new ArrayList<>(BackupDecisions.ofKept(image, restore.kept(), tiered));
-        changes.addAll(tiered ? adoption(image, topic, restore) : BackupDecisions.loads(topic, restore));
+        changes.addAll(tiered ? adoption(topic, restore) : BackupDecisions.loads(topic, restore));
         events.add(new MetadataEvent.TiersChanged(changes));
         int deletedEpoch = image.topics().deletedEpochs().getOrDefault(topic.name(), 0);
         events.add(new MetadataEvent.LeaderEpochRaised(
@@ -189,10 +186,10 @@ final class TierDecisions {
         return events;
     }
 
-    private static List<TierEvent> adoption(MetadataImage image, TopicImage topic, TierChange.Restore restore) {
+    private static List<TierEvent> adoption(TopicImage topic, TierChange.Restore restore) {
         List<TierEvent> changes = new ArrayList<>();
         changes.add(new TierEvent.FoldersAdopted(topic.id(), restore.adopted()));
-        if (image.allows(Capability.RESTORE_ORIGINS) && !restore.origin().isEmpty()) {
+        if (!restore.origin().isEmpty()) {
             changes.add(new TierEvent.TopicRestored(topic.id(), restore.origin()));
         }
         for (int number = 0; number < restore.pointers().size(); number++) {

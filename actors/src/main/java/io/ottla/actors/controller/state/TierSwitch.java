@@ -16,7 +16,6 @@ import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.actors.metadata.tier.TiersImage;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +26,6 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Decides what a topic's settings and a mirror's cuts mean for tiered storage. */
 public final class TierSwitch {
-    /** The message for a cluster whose level is too low for tiered storage. It names the remedy. */
-    public static final String LEVEL_TOO_LOW = "Tiered storage needs level " + Capability.TIERED_STORAGE.level()
-            + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
-
-    /** The same for the backup. */
-    public static final String BACKUP_LEVEL_TOO_LOW = "The backup needs level " + Capability.BACKUP.level()
-            + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
 
     private TierSwitch() {}
 
@@ -123,7 +115,6 @@ public final class TierSwitch {
         if (Topic.isInternal(topic) || topic.startsWith("_ottla_")) {
             throw invalid("Topic '" + topic + "' is internal and cannot be tiered.");
         }
-        requireLevel(image);
         List<Integer> without = image.brokers().values().stream()
                 .filter(broker -> !broker.fenced() && !image.tiers().reachedBy().contains(broker.id()))
                 .map(BrokerImage::id)
@@ -134,23 +125,6 @@ public final class TierSwitch {
                     (without.size() == 1 ? "Broker " + without.get(0) + " has" : "Brokers " + without + " have")
                             + " not found the store. Every broker needs remote.log.storage.system.enable=true and the same"
                             + " ottla.tier.url. A broker looks for the store before it is ready. 'ottla tier status' shows what fails.");
-        }
-    }
-
-    /**
-     * Why these topic settings are refused at the cluster's level; empty if they are not. Brokers check this themselves, because a
-     * controller of an older version would accept the settings.
-     */
-    public static Optional<String> findLevelFault(MetadataImage image, Map<String, String> overrides) {
-        return TierSettings.isEnabled(overrides) && !image.allows(Capability.TIERED_STORAGE)
-                ? Optional.of(LEVEL_TOO_LOW)
-                : Optional.empty();
-    }
-
-    /** Rejects the command if the cluster's level is too low for tiered storage (safety rule T15). */
-    static void requireLevel(MetadataImage image) {
-        if (!image.allows(Capability.TIERED_STORAGE)) {
-            throw invalid(LEVEL_TOO_LOW);
         }
     }
 

@@ -130,7 +130,7 @@ public final class TopicDecisions {
     private static List<MetadataEvent> aboveDeletedEpochs(
             MetadataImage image, String name, List<MetadataEvent> events) {
         Integer deleted = image.topics().deletedEpochs().get(name);
-        if (deleted == null || !image.allows(Capability.RAISED_EPOCHS)) {
+        if (deleted == null) {
             return events;
         }
         int present = image.topics()

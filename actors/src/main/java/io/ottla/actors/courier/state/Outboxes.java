@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * The letters that wait for each peer. A peer is <i>in step</i> while its bundles arrive and say that it gets this node's. Only
- * such a peer gets letters in bundles, so a fault or an older version brings back the single messages.
+ * such a peer gets letters in bundles, so a fault brings back the single messages.
  *
  * <p>Not thread-safe. Times are milliseconds of a clock that never goes back.
  *

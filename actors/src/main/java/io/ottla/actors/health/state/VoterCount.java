@@ -49,7 +49,7 @@ public record VoterCount(MetadataImage image, List<Integer> voters, List<Integer
         return findings;
     }
 
-    /** Safety rule Q9. The controller moves a vote within seconds, unless it is of an older version or a voter is down. */
+    /** Safety rule Q9. The controller moves a vote within seconds, unless a voter is down. */
     private Optional<Finding> betterSpread() {
         Map<String, Long> votes = voters.stream()
                 .flatMap(voter -> image.node(voter).flatMap(BrokerImage::rack).stream())
@@ -66,7 +66,7 @@ public record VoterCount(MetadataImage image, List<Integer> voters, List<Integer
                         WarningKind.PLACEMENT,
                         "voters " + voters,
                         "the racks have the votes " + votes + ", so node " + better.id()
-                                + " should get one; that needs all voters running, and a controller of 0.3.0 or later",
+                                + " should get one; that needs all voters running",
                         0));
     }
 

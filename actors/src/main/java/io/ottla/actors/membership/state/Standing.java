@@ -8,6 +8,6 @@ public enum Standing {
     JOINING,
     /** It is a full member of one: others can join through it. */
     UP,
-    /** It is leaving, or has been told that it is no member any more. */
+    /** It takes no part: it is leaving, has been removed, or waits for a migration. */
     ENDING
 }

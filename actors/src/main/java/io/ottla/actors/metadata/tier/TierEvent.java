@@ -31,7 +31,7 @@ public sealed interface TierEvent {
     /** A broker has found the cluster's store, or has found that its settings lead elsewhere. */
     record StoreReported(int brokerId, boolean found) implements TierEvent {}
 
-    /** The store has not worked for a broker for a while, or works again. From level 4. */
+    /** The store has not worked for a broker for a while, or works again. */
     record OutageReported(int brokerId, boolean lasts) implements TierEvent {}
 
     /** Tiering is switched on or off for a topic. */
@@ -40,13 +40,13 @@ public sealed interface TierEvent {
     /** A restored topic owns these topic folders of other clusters, and deletes from them. */
     record FoldersAdopted(Uuid topicId, List<String> folders) implements TierEvent {}
 
-    /** A topic was restored from these topic folders, and may take over no others. From level 5. */
+    /** A topic was restored from these topic folders, and may take over no others. */
     record TopicRestored(Uuid topicId, List<String> origin) implements TierEvent {}
 
     /** A partition has another pointer. */
     record PointerMoved(Uuid topicId, int partition, TierPointer pointer) implements TierEvent {}
 
-    /** A deleted topic may have objects in its own folder and in these. Below level 5, only snapshots hold this event. Version 0.2.0 ignores the pointers. */
+    /** A deleted topic may have objects in its own folder and in these. Version 0.2.0 has stored no pointers. */
     record TombstoneLeft(
             Uuid topicId,
             List<String> adopted,
@@ -61,9 +61,9 @@ public sealed interface TierEvent {
     /** The objects of a deleted topic are gone. */
     record TombstoneRemoved(Uuid topicId) implements TierEvent {}
 
-    /** A topic has another copy, or was restored onto the disks. From level 5. */
+    /** A topic has another copy, or was restored onto the disks. */
     record BackupChanged(Uuid topicId, Optional<Copy> copy, Optional<TopicBackup.Origin> origin) implements TierEvent {}
 
-    /** A partition is to take these records from the store, or has them. From level 5. */
+    /** A partition is to take these records from the store, or has them. */
     record LoadChanged(Uuid topicId, int partition, Optional<TierPointer> load) implements TierEvent {}
 }

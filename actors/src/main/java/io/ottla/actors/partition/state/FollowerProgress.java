@@ -66,11 +66,6 @@ final class FollowerProgress {
         fetchedMs = nowMs;
     }
 
-    /** The time of the last fetch. */
-    long fetchedMs() {
-        return fetchedMs;
-    }
-
     /** How long the follower last took to reach the leader's log end as of its previous fetch; 0 if it was fully caught up. */
     long roundMs() {
         return roundMs;

@@ -33,9 +33,6 @@ public final class LeaderState {
     /** The pause after the controller has refused a proposal. No fetch triggers a proposal to join during the pause. */
     private static final long REFUSAL_PAUSE_MS = 1_000;
 
-    /** A caught-up follower that reports no new log start for this long may join the ISR anyway. */
-    private static final long START_PATIENCE_MS = 60_000;
-
     private final int nodeId;
     private final Brokers brokers;
     private final long epochStart;
@@ -333,16 +330,8 @@ public final class LeaderState {
                 && follower.keepsUp(own.endOffset(), nowMs, rules.maxLagMs())
                 && follower.end() >= highWatermark
                 && follower.end() >= epochStart
-                && hasDeleted(follower, nowMs)
+                && follower.logStart() >= deletedBelow
                 && brokers.mayBeInSync(follower.id(), follower.brokerEpoch());
-    }
-
-    /**
-     * A follower of version 0.2.0 does not report a log start that its own retention has moved, hence the time limit. A follower that gets
-     * no responses reconnects and fetches again before that limit.
-     */
-    private boolean hasDeleted(FollowerProgress follower, long nowMs) {
-        return follower.logStart() >= deletedBelow || nowMs - follower.fetchedMs() > START_PATIENCE_MS;
     }
 
     private void assign(long nowMs) {

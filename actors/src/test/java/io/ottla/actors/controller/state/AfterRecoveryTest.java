@@ -26,11 +26,7 @@ class AfterRecoveryTest {
     private final ControllerDecisions decisions =
             new ControllerDecisions(new ControllerDefaults(1, 3, 100), new Random(1));
     private final MetadataImage image = MetadataReplay.replay(
-            Clusters.with(
-                    Clusters.atLevel(Clusters.of(5), 2),
-                    "orders",
-                    3,
-                    List.of(List.of(1, 2, 3), List.of(4, 1, 2), List.of(1, 4, 2))),
+            Clusters.with(Clusters.of(5), "orders", 3, List.of(List.of(1, 2, 3), List.of(4, 1, 2), List.of(1, 4, 2))),
             List.of(new MetadataEvent.ControllerElected(1, EPOCH), new MetadataEvent.ProducerIdsAllocated(5_000)));
 
     static LongStream seeds() {
@@ -98,12 +94,6 @@ class AfterRecoveryTest {
         assertThat(Clusters.topic(after, "orders").partitions())
                 .extracting(partition -> partition.leader())
                 .containsExactly(3, 4, 4);
-    }
-
-    @Test
-    void levelOneGetsOnlyEventsThatItsNodesCanRead() {
-        assertThat(AfterRecovery.skips(Clusters.atLevel(image, 1), NOW))
-                .hasOnlyElementsOfTypes(MetadataEvent.ProducerIdsAllocated.class, MetadataEvent.ConfigChanged.class);
     }
 
     private MetadataImage recovered(MetadataImage before, Instant now) {

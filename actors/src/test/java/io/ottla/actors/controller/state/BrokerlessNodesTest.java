@@ -26,7 +26,7 @@ class BrokerlessNodesTest {
 
     private final ControllerDecisions decisions =
             new ControllerDecisions(new ControllerDefaults(1, 1, 100), new Random(1));
-    private MetadataImage image = Clusters.atLevel(Clusters.of(2), 3);
+    private MetadataImage image = Clusters.of(2);
 
     @Test
     void itServesAndIsFencedButIsNeverABroker() {
@@ -51,14 +51,6 @@ class BrokerlessNodesTest {
                 .isEqualTo(Errors.INVALID_REPLICATION_FACTOR);
         assertThat(create(new Controller.NewTopic("t", -1, -1, Map.of(0, List.of(1, 3)), Map.of())))
                 .isEqualTo(Errors.INVALID_REPLICA_ASSIGNMENT);
-    }
-
-    @Test
-    void itIsRefusedBelowLevelThree() {
-        image = Clusters.atLevel(image, 2);
-
-        assertThat(register(3, PROCESS).message()).contains("needs level 3");
-        assertThat(image.node(3)).isEmpty();
     }
 
     @Test
@@ -89,8 +81,8 @@ class BrokerlessNodesTest {
     void aHigherLevelAndANewSecretWaitForIt() {
         serve();
         Map<UUID, Integer> reads = Map.of(
-                image.brokers().get(1).incarnation(), 4, image.brokers().get(2).incarnation(), 4, PROCESS, 3);
-        assertThat(ClusterLevel.whyNot(image, 4, reads).orElseThrow()).contains(" 3 runs a version");
+                image.brokers().get(1).incarnation(), 6, image.brokers().get(2).incarnation(), 6, PROCESS, 5);
+        assertThat(ClusterLevel.whyNot(image, 6, reads).orElseThrow()).contains(" 3 runs a version");
 
         image = MetadataReplay.replay(image, SecretReplacement.of(image).begin("next"));
         assertThat(SecretReplacement.of(image).awaited()).containsExactly(1, 2, 3);
@@ -133,7 +125,7 @@ class BrokerlessNodesTest {
                 List.of(),
                 -1,
                 0,
-                3,
+                6,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

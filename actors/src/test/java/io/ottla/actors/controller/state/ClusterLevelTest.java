@@ -21,126 +21,74 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterLevelTest {
-    /** What a process of the first release says: nothing. */
-    private static final int FIRST_RELEASE = 0;
-
-    private final MetadataImage three = Clusters.of(3);
+    private final MetadataImage three = Clusters.atLevel(Clusters.of(3), 5);
 
     @Test
-    void aClusterOfTheFirstReleaseHasTheFirstLevel() {
-        assertThat(level(three)).isEqualTo(1);
+    void aNewClusterHasTheNewestLevelFromItsFirstEvent() {
+        assertThat(level(elected(MetadataImage.EMPTY))).isEqualTo(6);
     }
 
-    @Test
-    void aClusterThatOneNodeBeginsHasTheNewestLevelFromItsFirstEvent() {
-        assertThat(level(MetadataReplay.replay(MetadataImage.EMPTY, ClusterLevel.begin(1))))
-                .isEqualTo(6);
-    }
-
+    /** A negative level is that of a cluster whose first nodes never all came. */
     @ParameterizedTest
-    @CsvSource({"5,5", "4,4", "3,3", "2,2", "0,1", "6,5"})
-    void aNewClusterTakesTheHighestLevelThatAllItsFirstNodesReadBeforeAnyServes(int secondReads, int level) {
-        NewCluster cluster = new NewCluster();
-        cluster.registerAndAskToServe(1, 5);
-        cluster.registerAndAskToServe(2, secondReads);
-        assertThat(cluster.image.brokers().values()).hasSize(2).allMatch(BrokerImage::fenced);
+    @CsvSource({"-3,5", "1,5", "2,5", "3,5", "4,5", "5,5", "6,6"})
+    void aControllerMigratesAnOldClusterAndRaisesNoOther(int stored, int after) {
+        MetadataImage migrated = elected(Clusters.atLevel(three, stored));
 
-        cluster.registerAndAskToServe(3, 5);
-
-        assertThat(level(cluster.image)).isEqualTo(level);
-        assertThat(cluster.image.liveBroker(3)).isPresent();
+        assertThat(Feature.storedLevel(migrated)).isEqualTo(after);
+        assertThat(ClusterLevel.atElection(migrated)).isEmpty();
     }
 
     @Test
-    void aFirstNodeThatDoesNotComeIsNotAwaitedForEver() {
-        NewCluster cluster = new NewCluster();
-        cluster.registerAndAskToServe(1, 3);
-        cluster.registerAndAskToServe(2, 3);
-
-        cluster.decide(new Controller.Tend(0, Map.of()));
-        cluster.decide(new Controller.Tend(FirstLevel.PATIENCE_MS - 1, Map.of()));
-        assertThat(ClusterLevel.undecided(cluster.image)).isTrue();
-        cluster.decide(new Controller.Tend(FirstLevel.PATIENCE_MS, Map.of()));
-
-        assertThat(level(cluster.image)).isEqualTo(3);
-    }
-
-    @Test
-    void theNextControllerLearnsTheLevelsFromHeartbeats() {
-        NewCluster cluster = new NewCluster();
-        cluster.image = MetadataReplay.replay(three, ClusterLevel.begin(3));
-
-        cluster.decide(new Controller.Tend(0, reads(three, 2)));
-
-        assertThat(level(cluster.image)).isEqualTo(2);
-    }
-
-    @Test
-    void aClusterAtLevelTwoIsRaisedOnlyWhenEveryBrokerReadsLevelThree() {
-        MetadataImage second = Clusters.atLevel(three, 2);
-        Map<UUID, Integer> reads = reads(second, 3);
-        reads.put(broker(second, 2).incarnation(), 2);
-        assertThat(raise(second, 3, reads).answer().message()).contains("Broker 2", "only up to 2");
-
-        MetadataImage raised =
-                MetadataReplay.replay(second, raise(second, 3, reads(second, 3)).events());
-
-        assertThat(ClusterLevel.whyNotRegister(raised, 2).orElseThrow()).contains("level 3");
+    void aClusterThatHasStoredNoLevelMigrates() {
+        assertThat(ClusterLevel.atElection(Clusters.of(3))).containsExactly(new MetadataEvent.ClusterLevelRaised(5));
     }
 
     @Test
     void theLevelIsRaisedOnlyWhenEveryBrokerReadsIt() {
-        Map<UUID, Integer> reads = reads(three, 2);
-        reads.put(broker(three, 2).incarnation(), FIRST_RELEASE);
-        assertThat(raise(three, 2, reads).answer().message()).contains("Broker 2", "upgrade it first");
+        Map<UUID, Integer> reads = reads(three, 6);
+        reads.put(broker(three, 2).incarnation(), 5);
+
+        assertThat(raise(three, 6, reads).answer().message()).contains("Broker 2", "only up to 5", "upgrade it first");
+
         reads.remove(broker(three, 2).incarnation());
-        assertThat(raise(three, 2, reads).answer().message()).contains("Broker 2 does not answer");
+        assertThat(raise(three, 6, reads).answer().message()).contains("Broker 2 does not answer");
 
-        Decision<Controller.Changed> raised = raise(three, 2, reads(three, 2));
-
+        Decision<Controller.Changed> raised = raise(three, 6, reads(three, 6));
         assertThat(raised.answer().error()).isEqualTo(Errors.NONE);
-        assertThat(level(MetadataReplay.replay(three, raised.events()))).isEqualTo(2);
+        assertThat(level(MetadataReplay.replay(three, raised.events()))).isEqualTo(6);
     }
 
     @Test
     void thereIsNoWayBack() {
-        MetadataImage raised = MetadataReplay.replay(three, new MetadataEvent.ClusterLevelRaised(2));
-        FeatureUpdate back = new FeatureUpdate("ottla.version", 1, FeatureMove.UNSAFE_DOWNGRADE);
+        MetadataImage raised = MetadataReplay.replay(three, new MetadataEvent.ClusterLevelRaised(6));
+        FeatureUpdate back = new FeatureUpdate("ottla.version", 5, FeatureMove.UNSAFE_DOWNGRADE);
 
-        Decision<Controller.Changed> decision = FeatureDecisions.update(raised, List.of(back), reads(raised, 2));
+        Decision<Controller.Changed> decision = FeatureDecisions.update(raised, List.of(back), reads(raised, 6));
 
         assertThat(decision.answer().error()).isEqualTo(Errors.INVALID_UPDATE_VERSION);
         assertThat(decision.events()).isEmpty();
     }
 
-    @Test
-    void aProcessThatCannotReadTheClustersFormsIsRefusedWithTheReason() {
+    @ParameterizedTest
+    @CsvSource({"5,0", "5,4", "6,5"})
+    void aProcessThatCannotReadTheClustersFormsIsRefusedWithTheReason(int level, int reads) {
         ControllerDecisions decisions = new ControllerDecisions(new ControllerDefaults(1, 1, 100), new Random(1));
-        MetadataImage raised = MetadataReplay.replay(three, new MetadataEvent.ClusterLevelRaised(2));
-        Controller.RegisterBroker older = Clusters.registration(4, UUID.randomUUID(), -1, FIRST_RELEASE);
+        MetadataImage image = Clusters.atLevel(three, level);
 
-        assertThat(decisions.decide(raised, older).events()).isEmpty();
-        assertThat(decisions.decide(three, older).events()).isNotEmpty();
-        assertThat(ClusterLevel.whyNotRegister(raised, FIRST_RELEASE))
-                .hasValueSatisfying(why -> assertThat(why).contains("level 2", "newer version"));
+        assertThat(decisions
+                        .decide(image, Clusters.registration(4, UUID.randomUUID(), -1, reads))
+                        .events())
+                .isEmpty();
+        assertThat(decisions
+                        .decide(image, Clusters.registration(4, UUID.randomUUID(), -1, level))
+                        .events())
+                .isNotEmpty();
+        assertThat(ClusterLevel.whyNotRegister(image, reads))
+                .hasValueSatisfying(why -> assertThat(why).contains("level " + level, "newer version"));
     }
 
-    /** A cluster that three nodes begin. */
-    private static final class NewCluster {
-        final ControllerDecisions decisions =
-                new ControllerDecisions(new ControllerDefaults(1, 1, 100), new Random(1), 3);
-        MetadataImage image = MetadataReplay.replay(MetadataImage.EMPTY, decisions.begin());
-
-        void registerAndAskToServe(int id, int reads) {
-            UUID incarnation = UUID.randomUUID();
-            decide(Clusters.registration(id, incarnation, -1, reads));
-            decide(new Controller.BrokerReady(id, incarnation));
-        }
-
-        void decide(Controller.Command command) {
-            image = MetadataReplay.replay(
-                    image, decisions.decide(image, command).events());
-        }
+    private static MetadataImage elected(MetadataImage image) {
+        return MetadataReplay.replay(image, ClusterLevel.atElection(image));
     }
 
     private static Decision<Controller.Changed> raise(MetadataImage image, int level, Map<UUID, Integer> reads) {

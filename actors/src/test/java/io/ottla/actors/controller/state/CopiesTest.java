@@ -21,10 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How many copies a partition is to have is what an operator gave it, whatever its topic and healing made of the others. */
 class CopiesTest {
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2})
-    void theCopyThatHealingMadeInThePlaceOfADeadOneDoesNotCount(int level) {
-        MetadataImage healed = topic(level, List.of(List.of(1, 2, 3, 4), List.of(1, 2, 3, 4)));
+    @Test
+    void theCopyThatHealingMadeInThePlaceOfADeadOneDoesNotCount() {
+        MetadataImage healed = topic(List.of(List.of(1, 2, 3, 4), List.of(1, 2, 3, 4)));
 
         Decision<PartitionResult> decision = reassign(healed, Optional.of(List.of(1, 2, 4)), false);
 
@@ -35,7 +34,7 @@ class CopiesTest {
 
     @Test
     void aPartitionThatIsGivenFewerCopiesKeepsThemAndTheTopicFollowsWhenAllHaveAsMany() {
-        MetadataImage image = topic(2, List.of(List.of(1, 2, 3), List.of(1, 2, 3)));
+        MetadataImage image = topic(List.of(List.of(1, 2, 3), List.of(1, 2, 3)));
 
         MetadataImage first = applied(image, 0, Optional.of(List.of(1, 2)));
         assertThat(Clusters.topic(first, "orders").replicationFactor()).isEqualTo(3);
@@ -48,7 +47,7 @@ class CopiesTest {
 
     @Test
     void moreCopiesThatAreCancelledAreNotMade() {
-        MetadataImage image = topic(2, List.of(List.of(1, 2, 3), List.of(1, 2, 3)));
+        MetadataImage image = topic(List.of(List.of(1, 2, 3), List.of(1, 2, 3)));
         MetadataImage raised = applied(image, 0, Optional.of(List.of(1, 2, 3, 4)));
         assertThat(upkeep(raised)).isEmpty();
 
@@ -60,7 +59,7 @@ class CopiesTest {
 
     @Test
     void theOnlyPartitionOfATopicSpeaksForItAlsoWhenItsMoveIsCancelled() {
-        MetadataImage image = topic(2, List.of(List.of(1, 2, 3)));
+        MetadataImage image = topic(List.of(List.of(1, 2, 3)));
         MetadataImage raised = applied(image, 0, Optional.of(List.of(1, 2, 3, 4)));
         assertThat(Clusters.topic(raised, "orders").replicationFactor()).isEqualTo(4);
 
@@ -70,22 +69,10 @@ class CopiesTest {
         assertThat(upkeep(cancelled)).isEmpty();
     }
 
-    /** Where older nodes read the metadata, the largest partition speaks for its topic. */
-    @Test
-    void nothingNewIsWrittenWhereOlderNodesRead() {
-        MetadataImage image = topic(1, List.of(List.of(1, 2, 3), List.of(1, 2, 3)));
-
-        MetadataImage after = applied(image, 0, Optional.of(List.of(1, 2)));
-
-        assertThat(Clusters.partition(after, "orders", 0).copies()).isZero();
-        assertThat(Clusters.topic(after, "orders").replicationFactor()).isEqualTo(3);
-    }
-
     @ParameterizedTest(name = "{0} partitions")
     @ValueSource(ints = {1, 2})
     void cancellingAMoveAfterHealingDoesNotCountTheDeadReplica(int partitions) {
-        MetadataImage two = Clusters.with(
-                Clusters.atLevel(Clusters.of(5), 2), "orders", 2, Collections.nCopies(partitions, List.of(1, 2)));
+        MetadataImage two = Clusters.with(Clusters.of(5), "orders", 2, Collections.nCopies(partitions, List.of(1, 2)));
         MetadataImage three = Clusters.inSync(applied(two, 0, Optional.of(List.of(1, 2, 3))), "orders", 1, 2, 3);
         MetadataImage lost = Clusters.fenced(three, 3);
         Healer healer = new Healer(1);
@@ -99,7 +86,7 @@ class CopiesTest {
 
     @Test
     void cancellingADecreaseRestoresTheFactorWhileABrokerRestarts() {
-        MetadataImage restarting = Clusters.fenced(topic(2, List.of(List.of(1, 2, 3))), 3);
+        MetadataImage restarting = Clusters.fenced(topic(List.of(List.of(1, 2, 3))), 3);
 
         assertThat(wantedAfterCancelledMove(restarting, List.of(1, 5))).isEqualTo(3);
     }
@@ -110,8 +97,8 @@ class CopiesTest {
     }
 
     /** A topic that is to have three copies, with these partitions, on five brokers. */
-    private static MetadataImage topic(int level, List<List<Integer>> partitions) {
-        return Clusters.with(Clusters.atLevel(Clusters.of(5), level), "orders", 3, partitions);
+    private static MetadataImage topic(List<List<Integer>> partitions) {
+        return Clusters.with(Clusters.of(5), "orders", 3, partitions);
     }
 
     private static MetadataImage applied(MetadataImage image, int partition, Optional<List<Integer>> target) {

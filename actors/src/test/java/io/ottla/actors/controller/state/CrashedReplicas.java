@@ -25,7 +25,7 @@ abstract class CrashedReplicas {
     static final long MINUTE_MS = 60_000;
 
     ControllerDecisions decisions = controller(false);
-    MetadataImage image = Clusters.with(Clusters.atLevel(Clusters.of(3), 4), "orders", 3, List.of(List.of(1, 2, 3)));
+    MetadataImage image = Clusters.with(Clusters.of(3), "orders", 3, List.of(List.of(1, 2, 3)));
     long nowMs = 5 * MINUTE_MS;
 
     void electUncleanly() {

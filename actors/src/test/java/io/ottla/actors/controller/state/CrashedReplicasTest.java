@@ -15,10 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who leads when no replica is known to be complete (safety rule M13). The last known leader is node 3. */
 class CrashedReplicasTest extends CrashedReplicas {
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4})
-    void aLongerCopyOfTheLastLeadersLogWinsAtEveryLevel(int level) {
-        image = Clusters.atLevel(image, level);
+    @Test
+    void aLongerCopyOfTheLastLeadersLogWins() {
         restart(1, 2, 3);
         report(3, log(1_200, 0, 0));
         report(1, log(3_000, 0, 0));

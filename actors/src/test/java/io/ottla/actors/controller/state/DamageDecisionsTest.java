@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Safety rule R11, for a partition on the nodes 1, 2 and 3 that needs two in sync. Node 1 leads. */
 class DamageDecisionsTest {
     private final PartitionRules rules = new PartitionRules(2, false, new ReportedLogs(), new StallBook());
-    private MetadataImage image =
-            Clusters.with(Clusters.atLevel(Clusters.of(3), 2), "orders", 3, List.of(List.of(1, 2, 3)));
+    private MetadataImage image = Clusters.with(Clusters.of(3), "orders", 3, List.of(List.of(1, 2, 3)));
 
     @Test
     void aDamagedFollowerIsCopiedAgainInANewLeaderEpochAndOnlyOnce() {
@@ -100,18 +99,6 @@ class DamageDecisionsTest {
         decide(damage);
 
         assertThat(partition().partitionEpoch()).isZero();
-    }
-
-    @Test
-    void atLevelOneOnlyTheLeadershipMoves() {
-        image = Clusters.atLevel(image, 1);
-
-        decide(damaged(1));
-        decide(damaged(1));
-
-        assertThat(partition().leader()).isEqualTo(2);
-        assertThat(partition().isr()).hasSize(3);
-        assertThat(partition().leaderEpoch()).isEqualTo(1);
     }
 
     private Map<UUID, List<DamagedLog>> damaged(Integer... ids) {

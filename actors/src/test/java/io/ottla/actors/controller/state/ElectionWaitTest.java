@@ -163,17 +163,6 @@ class ElectionWaitTest extends CrashedReplicas {
     }
 
     @Test
-    void besideAnOlderNodeTheLastLeaderLeadsWithoutAWait() {
-        image = Clusters.atLevel(image, 3);
-        restart(1, 2, 3);
-        decisions = controller(false);
-
-        decide(new Controller.Tend(nowMs, Map.of(incarnation(1), 3)));
-
-        assertThat(leader()).isEqualTo(3);
-    }
-
-    @Test
     void anOperatorsElectionIsRefusedWhileAReplicaIsOpeningItsLogs() {
         fence(2, 1, 3);
         restart(2);
@@ -196,7 +185,7 @@ class ElectionWaitTest extends CrashedReplicas {
         restart(1, 2);
         report(2, log(1_000, 0, 0));
         StallReport stall = new StallReport(StallReport.Disks.SOME, List.of(), List.of());
-        decide(new KnownStalls(nowMs, 7_500, Map.of(incarnation(1), stall), Set.of()));
+        decide(new KnownStalls(nowMs, 7_500, Map.of(incarnation(1), stall)));
 
         electUncleanly();
         assertThat(leader()).isEqualTo(NOBODY);

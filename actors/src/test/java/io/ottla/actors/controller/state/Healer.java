@@ -1,5 +1,6 @@
 package io.ottla.actors.controller.state;
 
+import io.ottla.actors.controller.LoadReport;
 import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.Balancer;
 import io.ottla.actors.controller.state.balance.KnownVotes;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** The planner of one controller over brokers that report no disks, so that only repairs move replicas. */
+/** The planner of one controller over brokers with empty disks. Balancing is off, so only repairs move replicas. */
 public final class Healer {
     private static final BalanceSettings OFF =
             new BalanceSettings(BalanceMode.OFF, 0, 1, 1, 0, 80, 70, List.of(), false, 0);
@@ -33,10 +34,32 @@ public final class Healer {
         if (!due && !busy) {
             return null;
         }
-        Round round = balancer.round(image, List.of(), image.brokers().keySet(), OFF, nowMs);
+        Round round = balancer.round(image, reports(image), OFF, nowMs);
         busy = round.busy();
         status = round.status();
         return new BalanceDecisions.Rebalance(round.orders(), moves -> {});
+    }
+
+    private static List<LoadReport> reports(MetadataImage image) {
+        List<LoadReport.DirectoryLoad> empty =
+                List.of(new LoadReport.DirectoryLoad("/logs", 1L << 40, 1L << 40, false, false, false));
+        return image.brokers().values().stream()
+                .filter(broker -> !broker.fenced())
+                .map(broker -> new LoadReport(
+                        broker.id(), broker.incarnation(), image.sequenceNr(), empty, replicas(image, broker.id())))
+                .toList();
+    }
+
+    private static List<LoadReport.TopicLoad> replicas(MetadataImage image, int broker) {
+        return image.topics().all().stream()
+                .map(topic -> new LoadReport.TopicLoad(
+                        topic.id(),
+                        topic.partitions().stream()
+                                .filter(partition -> partition.replicas().contains(broker))
+                                .map(partition -> new LoadReport.ReplicaLoad(
+                                        partition.partition(), 0, LoadReport.NO_DIRECTORY, false, 0, 0, false))
+                                .toList()))
+                .toList();
     }
 
     /** The events of one look, by default rules. */

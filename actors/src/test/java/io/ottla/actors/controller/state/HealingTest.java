@@ -18,8 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the controller does by itself as time passes (safety rule R6). */
 class HealingTest {
@@ -315,11 +313,9 @@ class HealingTest {
         assertThat(after(well, 2 * HEAL_AFTER_MS)).isEqualTo(well);
     }
 
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2})
-    void aSlowIncreaseOfTheReplicationFactorDelaysNeitherHealingNorDecommission(int level) {
-        MetadataImage growing = Clusters.with(
-                Clusters.atLevel(many(6, HealingGoal.MAX_AT_ONCE), level), "calm", 2, List.of(List.of(4, 3)));
+    @Test
+    void aSlowIncreaseOfTheReplicationFactorDelaysNeitherHealingNorDecommission() {
+        MetadataImage growing = Clusters.with(many(6, HealingGoal.MAX_AT_ONCE), "calm", 2, List.of(List.of(4, 3)));
         for (int partition = 0; partition < HealingGoal.MAX_AT_ONCE; partition++) {
             growing = reassigned(growing, partition, 1, 2, 3, 5);
         }

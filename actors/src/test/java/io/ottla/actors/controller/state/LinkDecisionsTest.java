@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.Controller.MirrorReport;
 import io.ottla.actors.metadata.Links;
-import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataImageCodec;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -40,13 +39,6 @@ class LinkDecisionsTest {
 
         assertThat(cluster.change(path, action, arguments.split(" "))).contains(reason);
         assertThat(cluster.image().sequenceNr()).isEqualTo(before);
-    }
-
-    @Test
-    void refusesLinksAtLevelOne() {
-        cluster.apply(new MetadataEvent.FeatureChanged("ottla.version", 1));
-
-        assertThat(cluster.change("/links/west", "create")).contains("ottla cluster level");
     }
 
     @Test

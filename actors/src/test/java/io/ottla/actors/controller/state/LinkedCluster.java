@@ -27,7 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** The metadata of two brokers with the link "east", changed by the controller's real rules. Its topic is "orders". */
 public final class LinkedCluster {
     private final TopicDecisions topics = new TopicDecisions(new ControllerDefaults(1, 2, 1_000), new Random(1));
-    private MetadataImage image = Clusters.atLevel(Clusters.of(2), 2);
+    private MetadataImage image = Clusters.of(2);
 
     private LinkedCluster() {
         change("/links/east", "create", "bootstrap.servers=east:9092", "source.cluster.id=east-id");
@@ -44,7 +44,6 @@ public final class LinkedCluster {
     /** The same at level 4. */
     public static LinkedCluster withFirstCopy() {
         LinkedCluster cluster = new LinkedCluster();
-        cluster.image = Clusters.atLevel(cluster.image, 4);
         cluster.command("create", "link=east", "partitions=1");
         return cluster;
     }

@@ -16,15 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica without its copy leads only when no other lives: whoever follows it is cut to what it holds. */
 class LostCopiesTest {
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2})
-    void anUncleanElectionTakesWhoLacksTheEndBeforeThePreferredLeaderWithAnEmptyDisk(int level) {
-        MetadataImage alone = Clusters.inSync(three(level), "orders", 1);
+    @Test
+    void anUncleanElectionTakesWhoLacksTheEndBeforeThePreferredLeaderWithAnEmptyDisk() {
+        MetadataImage alone = Clusters.inSync(three(), "orders", 1);
 
         MetadataImage back = Clusters.unfenced(Clusters.restarted(alone, 1, 12), 1);
 
@@ -32,10 +29,9 @@ class LostCopiesTest {
         assertThat(orders(Clusters.electedUncleanly(back, "orders")).leader()).isEqualTo(2);
     }
 
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2})
-    void aCopyThatWasLostWhileAnotherLedAloneIsRememberedWhenThatOneFails(int level) {
-        MetadataImage second = Clusters.inSync(Clusters.fenced(three(level), 1), "orders", 2);
+    @Test
+    void aCopyThatWasLostWhileAnotherLedAloneIsRememberedWhenThatOneFails() {
+        MetadataImage second = Clusters.inSync(Clusters.fenced(three(), 1), "orders", 2);
         MetadataImage copying = Clusters.unfenced(Clusters.restarted(second, 1, 12), 1);
 
         MetadataImage dark = Clusters.fenced(copying, 2);
@@ -46,7 +42,7 @@ class LostCopiesTest {
 
     @Test
     void theOrderOfTheReplicasStaysAndTheLossIsForgottenWithTheCopyInSync() {
-        MetadataImage second = Clusters.inSync(Clusters.fenced(three(2), 1), "orders", 2);
+        MetadataImage second = Clusters.inSync(Clusters.fenced(three(), 1), "orders", 2);
 
         MetadataImage copying = Clusters.unfenced(Clusters.restarted(second, 1, 12), 1);
         assertThat(orders(copying).replicas()).containsExactly(1, 2, 3);
@@ -56,28 +52,16 @@ class LostCopiesTest {
     }
 
     @Test
-    void nothingNewIsWrittenWhereOlderNodesRead() {
-        MetadataImage second = Clusters.inSync(Clusters.fenced(three(1), 1), "orders", 2);
-
-        MetadataImage copying = Clusters.restarted(second, 1, 12);
-
-        assertThat(orders(copying).emptied()).isEmpty();
-        assertThat(orders(copying).replicas()).containsExactly(2, 3, 1);
-    }
-
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2})
-    void theEmptyCopyLeadsWhenAnOperatorAsksAndNobodyElseLives(int level) {
-        MetadataImage alone = Clusters.fenced(Clusters.inSync(three(level), "orders", 1), 2, 3);
+    void theEmptyCopyLeadsWhenAnOperatorAsksAndNobodyElseLives() {
+        MetadataImage alone = Clusters.fenced(Clusters.inSync(three(), "orders", 1), 2, 3);
         MetadataImage back = Clusters.unfenced(Clusters.restarted(alone, 1, 12), 1);
 
         assertThat(orders(Clusters.electedUncleanly(back, "orders")).leader()).isEqualTo(1);
     }
 
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2})
-    void anUncleanElectionTakesWhoLacksTheEndBeforeACopyThatHasOnlyBegun(int level) {
-        MetadataImage alone = Clusters.inSync(three(level), "orders", 1);
+    @Test
+    void anUncleanElectionTakesWhoLacksTheEndBeforeACopyThatHasOnlyBegun() {
+        MetadataImage alone = Clusters.inSync(three(), "orders", 1);
         MetadataImage moving = movingFromOneToFour(alone);
         assertThat(orders(moving).replicas()).containsExactly(4, 2, 3, 1);
 
@@ -89,7 +73,7 @@ class LostCopiesTest {
     @Test
     void onlyAnOperatorElectsTheUnfinishedCopyOfAMove() {
         MetadataImage alone = Clusters.configured(
-                Clusters.inSync(three(2), "orders", 1), "orders", "unclean.leader.election.enable", "true");
+                Clusters.inSync(three(), "orders", 1), "orders", "unclean.leader.election.enable", "true");
         MetadataImage moving = movingFromOneToFour(alone);
 
         MetadataImage dark = Clusters.fenced(moving, 2, 3, 1);
@@ -99,10 +83,9 @@ class LostCopiesTest {
         assertThat(orders(Clusters.electedUncleanly(dark, "orders")).leader()).isEqualTo(4);
     }
 
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2})
-    void aLeaderWhoseDiskFailedLeavesItsPlaceToOthersWhileItsProcessLives(int level) {
-        MetadataImage failed = diskFailed(Clusters.inSync(three(level), "orders", 1), 1);
+    @Test
+    void aLeaderWhoseDiskFailedLeavesItsPlaceToOthersWhileItsProcessLives() {
+        MetadataImage failed = diskFailed(Clusters.inSync(three(), "orders", 1), 1);
         assertThat(orders(failed).leader()).isEqualTo(PartitionImage.NO_LEADER);
 
         MetadataImage lookedAt = Clusters.unfenced(Clusters.fenced(failed, 3), 3);
@@ -112,10 +95,9 @@ class LostCopiesTest {
                 .isEqualTo(2);
     }
 
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2})
-    void theLastLeaderLeadsAgainWhenItsNextProcessReadsItsDisk(int level) {
-        MetadataImage failed = diskFailed(Clusters.inSync(three(level), "orders", 1), 1);
+    @Test
+    void theLastLeaderLeadsAgainWhenItsNextProcessReadsItsDisk() {
+        MetadataImage failed = diskFailed(Clusters.inSync(three(), "orders", 1), 1);
 
         MetadataImage back = Clusters.unfenced(Clusters.restarted(failed, 1, 11), 1);
 
@@ -123,10 +105,9 @@ class LostCopiesTest {
         assertThat(orders(back).emptied()).isEmpty();
     }
 
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2})
-    void theOnlyReplicaIsNotElectedWhileItCannotReadItsLog(int level) {
-        MetadataImage only = Clusters.with(Clusters.atLevel(Clusters.of(2), level), "orders", 1, List.of(List.of(1)));
+    @Test
+    void theOnlyReplicaIsNotElectedWhileItCannotReadItsLog() {
+        MetadataImage only = Clusters.with(Clusters.of(2), "orders", 1, List.of(List.of(1)));
         MetadataImage failed = diskFailed(only, 1);
 
         assertThat(orders(Clusters.electedUncleanly(failed, "orders")).leader()).isEqualTo(PartitionImage.NO_LEADER);
@@ -138,7 +119,7 @@ class LostCopiesTest {
     @Test
     void aMissingDirectoryCostsOnlyWhatWasInIt() {
         List<Uuid> both = List.of(new Uuid(0, 11), new Uuid(0, 12));
-        MetadataImage image = Clusters.atLevel(Clusters.of(2), 2);
+        MetadataImage image = Clusters.of(2);
         MetadataImage settled = Clusters.unfenced(Clusters.restarted(image, 1, both, Optional.empty()), 1);
         MetadataImage orders = Clusters.with(settled, "orders", 2, List.of(List.of(1, 2)));
         MetadataImage two = Clusters.with(orders, "prices", 2, List.of(List.of(1, 2)));
@@ -154,7 +135,7 @@ class LostCopiesTest {
 
     @Test
     void aBrokerThatWasUnregisteredWhileItRanLeadsWhatItHas() {
-        MetadataImage alone = Clusters.inSync(three(2), "orders", 1);
+        MetadataImage alone = Clusters.inSync(three(), "orders", 1);
         MetadataImage forgotten = MetadataReplay.replay(
                 alone,
                 new BrokerDecisions(PartitionRules.DEFAULT).unregister(alone, 1).events());
@@ -166,10 +147,9 @@ class LostCopiesTest {
     }
 
     /** As after a start without the disk: what was on it is there again. */
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2})
-    void theLastLeaderIsTakenFirstWhenTheDiskIsBackThatItCameWithout(int level) {
-        MetadataImage alone = Clusters.inSync(three(level), "orders", 1);
+    @Test
+    void theLastLeaderIsTakenFirstWhenTheDiskIsBackThatItCameWithout() {
+        MetadataImage alone = Clusters.inSync(three(), "orders", 1);
         MetadataImage without = Clusters.unfenced(Clusters.restarted(alone, 1, 12), 1);
         assertThat(orders(Clusters.electedUncleanly(without, "orders")).leader())
                 .isEqualTo(2);
@@ -181,10 +161,9 @@ class LostCopiesTest {
         assertThat(orders(Clusters.electedUncleanly(back, "orders")).leader()).isEqualTo(1);
     }
 
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2, 3})
-    void theLastLeaderThatStoppedCleanlyAndLostItsFolderIsNotElected(int level) {
-        MetadataImage dark = Clusters.fenced(three(level), 3, 2, 1);
+    @Test
+    void theLastLeaderThatStoppedCleanlyAndLostItsFolderIsNotElected() {
+        MetadataImage dark = Clusters.fenced(three(), 3, 2, 1);
         Optional<List<LogsOfTopic>> none = Optional.of(List.of());
 
         for (MetadataImage back :
@@ -196,10 +175,9 @@ class LostCopiesTest {
         }
     }
 
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2, 3})
-    void theLastLeaderIsTakenFirstWhenItsFolderIsPutBack(int level) {
-        MetadataImage dark = Clusters.fenced(three(level), 3, 2, 1);
+    @Test
+    void theLastLeaderIsTakenFirstWhenItsFolderIsPutBack() {
+        MetadataImage dark = Clusters.fenced(three(), 3, 2, 1);
         MetadataImage without = Clusters.unfenced(cleanly(dark, Optional.of(List.of()), ordersIn(11, dark)), 2);
         Controller.LogChanges returned =
                 new Controller.LogChanges(List.of(), ordersIn(11, dark).orElseThrow(), 0);
@@ -217,10 +195,9 @@ class LostCopiesTest {
                 .isEqualTo(1);
     }
 
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2, 3})
-    void aLastLeaderThatComesBackWithItsFormerDiskIsNotElected(int level) {
-        MetadataImage dark = Clusters.fenced(three(level), 3, 2, 1);
+    @Test
+    void aLastLeaderThatComesBackWithItsFormerDiskIsNotElected() {
+        MetadataImage dark = Clusters.fenced(three(), 3, 2, 1);
 
         MetadataImage back =
                 Clusters.unfenced(Clusters.restarted(dark, 1, List.of(new Uuid(0, 10)), ordersIn(10, dark)), 1);
@@ -234,7 +211,7 @@ class LostCopiesTest {
     @Test
     void anotherEligibleReplicaLeadsInPlaceOfTheOneThatLostItsFolder() {
         MetadataImage dark =
-                Clusters.fenced(Clusters.configured(three(2), "orders", "min.insync.replicas", "2"), 3, 2, 1);
+                Clusters.fenced(Clusters.configured(three(), "orders", "min.insync.replicas", "2"), 3, 2, 1);
 
         MetadataImage back = cleanly(dark, Optional.of(List.of()), ordersIn(11, dark));
 
@@ -244,7 +221,7 @@ class LostCopiesTest {
 
     @Test
     void aLogThatWasNeverCreatedOrIsNotListedIsNotLost() {
-        MetadataImage dark = Clusters.fenced(three(2), 3, 2, 1);
+        MetadataImage dark = Clusters.fenced(three(), 3, 2, 1);
         Optional<List<LogsOfTopic>> none = Optional.of(List.of());
 
         assertThat(orders(cleanly(dark, none, none)).leader()).isEqualTo(1);
@@ -252,10 +229,9 @@ class LostCopiesTest {
                 .isEqualTo(1);
     }
 
-    @ParameterizedTest(name = "level {0}")
-    @ValueSource(ints = {1, 2, 3})
-    void theOnlyReplicaIsOfflineWithoutItsFolderAndLeadsWhenThatIsBack(int level) {
-        MetadataImage only = Clusters.with(Clusters.atLevel(Clusters.of(1), level), "orders", 1, List.of(List.of(1)));
+    @Test
+    void theOnlyReplicaIsOfflineWithoutItsFolderAndLeadsWhenThatIsBack() {
+        MetadataImage only = Clusters.with(Clusters.of(1), "orders", 1, List.of(List.of(1)));
         Optional<List<LogsOfTopic>> none = Optional.of(List.of());
 
         MetadataImage without = cleanly(only, none, ordersIn(11, only));
@@ -296,8 +272,8 @@ class LostCopiesTest {
     }
 
     /** Three copies on the first three of four brokers; the first broker has a log directory of its own. */
-    private static MetadataImage three(int level) {
-        MetadataImage image = Clusters.atLevel(Clusters.of(4), level);
+    private static MetadataImage three() {
+        MetadataImage image = Clusters.of(4);
         MetadataImage settled = Clusters.unfenced(Clusters.restarted(image, 1, 11), 1);
         return Clusters.with(settled, "orders", 3, List.of(List.of(1, 2, 3)));
     }

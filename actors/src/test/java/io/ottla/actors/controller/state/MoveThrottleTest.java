@@ -7,7 +7,6 @@ import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.Mover;
-import io.ottla.limits.Capability;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +18,7 @@ class MoveThrottleTest {
     private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
 
     private ControllerDecisions controller = controller();
-    private MetadataImage image = Clusters.atLevel(
-            Clusters.with(Clusters.of(3), "orders", 1, List.of(List.of(1))), Capability.BALANCER.level());
+    private MetadataImage image = Clusters.with(Clusters.of(3), "orders", 1, List.of(List.of(1)));
 
     @Test
     void waitsForItsMoveAndEndsWithIt() {

@@ -41,7 +41,6 @@ final class PartitionHistory {
 
     private final Healer healer = new Healer(10_000);
     private final Random random;
-    private final int level;
     private final int brokerCount;
     private final ControllerDecisions decisions;
     private final BrokerDecisions brokers = new BrokerDecisions(RULES);
@@ -59,7 +58,6 @@ final class PartitionHistory {
      */
     PartitionHistory(long seed, BiFunction<MetadataImage, List<MetadataEvent>, List<MetadataEvent>> sabotage) {
         this.random = new Random(seed);
-        level = 1 + (int) (seed % 2);
         this.sabotage = sabotage;
         brokerCount = 3 + random.nextInt(4);
         decisions = new ControllerDecisions(new ControllerDefaults(3, 3, 100, RULES, UPKEEP), random);
@@ -68,7 +66,6 @@ final class PartitionHistory {
 
     /** Lives on for so many steps and returns where it ended. */
     MetadataImage run(int steps) {
-        image = Clusters.atLevel(image, level);
         for (int id = 1; id <= 1 + random.nextInt(brokerCount); id++) {
             register(id, false);
             ready(id);

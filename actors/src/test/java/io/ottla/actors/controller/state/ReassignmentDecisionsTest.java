@@ -57,8 +57,13 @@ class ReassignmentDecisionsTest {
     }
 
     @Test
-    void theCurrentAssignmentIsNoEvent() {
-        assertThat(decide(image, true, 1, 2).events()).isEmpty();
+    void theCurrentAssignmentOnlyPinsThePartition() {
+        MetadataImage pinned = reassigned(image, 1, 2);
+
+        assertThat(orders(pinned).pinned()).isTrue();
+        assertThat(orders(pinned).isReassigning()).isFalse();
+        assertThat(orders(pinned).leaderEpoch()).isEqualTo(orders(image).leaderEpoch());
+        assertThat(decide(pinned, true, 1, 2).events()).isEmpty();
     }
 
     @Test

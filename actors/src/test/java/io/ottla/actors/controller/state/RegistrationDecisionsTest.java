@@ -149,7 +149,7 @@ class RegistrationDecisionsTest {
                 List.of(Uuid.randomUuid()),
                 -1,
                 0,
-                3,
+                6,
                 Optional.of(List.of()),
                 Optional.of(new Controller.LogChanges(List.of(), List.of(), 0)),
                 Optional.empty(),
@@ -237,7 +237,7 @@ class RegistrationDecisionsTest {
                 List.of(),
                 cleanShutdownEpoch,
                 0,
-                2,
+                6,
                 answers.getRef()));
         return answers.receiveMessage();
     }

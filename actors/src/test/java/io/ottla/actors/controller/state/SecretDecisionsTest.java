@@ -14,7 +14,6 @@ import io.ottla.actors.metadata.SecretReplacement;
 import io.ottla.actors.mirror.LinkSecrets;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,16 +27,13 @@ class SecretDecisionsTest {
     private static final String PASSWORD = "ssl.key.password";
 
     private final Random random = new Random(1);
-    private final Map<UUID, Integer> reads = new HashMap<>();
     private MetadataImage image = MetadataImage.EMPTY;
 
     @BeforeEach
-    void threeNodesAtLevelTwo() {
+    void threeNodes() {
         apply(NodeSecret.atElection(image, false, random));
-        apply(List.of(new MetadataEvent.ClusterLevelRaised(2)));
         for (int node = 1; node <= 3; node++) {
             UUID incarnation = new UUID(0, node);
-            reads.put(incarnation, 3);
             apply(List.of(new MetadataEvent.BrokerRegistered(
                     node,
                     incarnation,
@@ -95,16 +91,6 @@ class SecretDecisionsTest {
         confirm(1, 2);
 
         assertThat(accepted()).containsExactly(next);
-    }
-
-    @Test
-    void isRefusedWhileANodeRunsAnEarlierRelease() {
-        reads.put(new UUID(0, 2), 2);
-
-        ConfigResult result = alter(Map.of(SecretReplacement.REPLACE, Optional.of(NodeSecret.draw(random))));
-
-        assertThat(result.message()).contains("Broker 2", "upgrade it first");
-        assertThat(accepted()).hasSize(1);
     }
 
     @Test
@@ -166,8 +152,7 @@ class SecretDecisionsTest {
     }
 
     private ConfigResult alter(Map<String, Optional<String>> values) {
-        Decision<ConfigResult> decision =
-                SecretDecisions.alter(image, new ConfigChange(NodeSecret.PLACE, values), reads);
+        Decision<ConfigResult> decision = SecretDecisions.alter(image, new ConfigChange(NodeSecret.PLACE, values));
         apply(decision.events());
         return decision.answer();
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ottla.actors.controller.Controller;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.security.FirstUser;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.junit.jupiter.api.Test;
@@ -25,8 +23,8 @@ class SecurityDecisionsTest {
     private static final SecurityEvent ISSUE = issue("id", "User:a");
 
     private final ControllerDecisions decisions =
-            new ControllerDecisions(new ControllerDefaults(1, 1, 100), new Random(1), 3);
-    private MetadataImage image = Clusters.atLevel(MetadataImage.EMPTY, 2);
+            new ControllerDecisions(new ControllerDefaults(1, 1, 100), new Random(1));
+    private MetadataImage image = MetadataImage.EMPTY;
 
     @Test
     void firstUserIsWrittenOnceAndAnotherIsRefused() {
@@ -34,44 +32,12 @@ class SecurityDecisionsTest {
                 .isEqualTo(image.brokers().get(1).epoch());
         SecurityImage first = image.security();
         assertThat(first.credential("admin", ScramMechanism.SCRAM_SHA_512)).isPresent();
-        assertThat(Feature.OTTLA_VERSION.level(image)).isEqualTo(2);
 
         assertThat(register(2, "admin").error()).isEqualTo(Errors.NONE);
         assertThat(register(3, "root").message()).contains("'root'", "'admin'");
 
         assertThat(image.security()).isSameAs(first);
         assertThat(image.brokers()).containsOnlyKeys(1, 2);
-    }
-
-    @Test
-    void levelOneStoresNothing() {
-        image = Clusters.of(1);
-
-        assertThat(alter(ISSUE)).isEqualTo(Errors.UNSUPPORTED_VERSION);
-        assertThat(register(2, "admin").message()).contains("ottla cluster level --raise");
-        assertThat(image.security()).isSameAs(SecurityImage.EMPTY);
-    }
-
-    @Test
-    void firstUserOfANewClusterWaitsUntilAllFirstNodesHaveToldTheirLevel() {
-        image = MetadataReplay.replay(MetadataImage.EMPTY, decisions.begin());
-
-        assertThat(register(1, "admin").error()).isEqualTo(Errors.NOT_CONTROLLER);
-        assertThat(register(2, "admin").error()).isEqualTo(Errors.NOT_CONTROLLER);
-        assertThat(register(3, "admin").brokerEpoch())
-                .isEqualTo(image.brokers().get(3).epoch());
-
-        assertThat(register(1, "admin").error()).isEqualTo(Errors.NONE);
-        assertThat(image.security().firstUser()).contains("admin");
-    }
-
-    @Test
-    void newClusterWithAnOldNodeStoresNothing() {
-        image = MetadataReplay.replay(MetadataImage.EMPTY, decisions.begin());
-        IntStream.rangeClosed(1, 3)
-                .forEach(id -> decide(Clusters.registration(id, UUID.randomUUID(), -1, id == 2 ? 0 : 3)));
-
-        assertThat(alter(ISSUE)).isEqualTo(Errors.UNSUPPORTED_VERSION);
     }
 
     @Test
@@ -119,7 +85,7 @@ class SecurityDecisionsTest {
                 List.of(),
                 -1,
                 0,
-                2,
+                6,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

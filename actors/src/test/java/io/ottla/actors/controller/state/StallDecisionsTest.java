@@ -16,7 +16,6 @@ import io.ottla.actors.metadata.PartitionImage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,6 @@ class StallDecisionsTest {
 
     private PartitionRules rules = new PartitionRules(2, false, new ReportedLogs(), new StallBook());
     private MetadataImage image = cluster(3);
-    private Set<UUID> older = Set.of();
     private long nowMs;
 
     @Test
@@ -174,13 +172,6 @@ class StallDecisionsTest {
     }
 
     @Test
-    void theSilenceOfAnOlderBrokerProvesNoLink() {
-        older = Set.of(image.node(3).orElseThrow().incarnation());
-
-        assertNothingMoves(Map.of(2, misses(1)));
-    }
-
-    @Test
     void theEndOfABrokenLinkThatAThirdBrokerCopiesFromStays() {
         image = Clusters.with(Clusters.of(3), "orders", 2, List.of(List.of(1, 2), List.of(2, 3)));
 
@@ -273,7 +264,7 @@ class StallDecisionsTest {
         reports.forEach(
                 (id, report) -> byProcess.put(image.node(id).orElseThrow().incarnation(), report));
         image = MetadataReplay.replay(
-                image, new StallDecisions(rules).decide(image, new KnownStalls(nowMs, STALL_MS, byProcess, older)));
+                image, new StallDecisions(rules).decide(image, new KnownStalls(nowMs, STALL_MS, byProcess)));
     }
 
     /** The leader of partition 0 proposes all replicas. */

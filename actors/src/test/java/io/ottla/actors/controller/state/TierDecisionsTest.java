@@ -18,7 +18,6 @@ import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TierTotals;
-import io.ottla.actors.metadata.tier.TiersImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +30,7 @@ import org.junit.jupiter.api.Test;
 class TierDecisionsTest {
     private static final String STORE = "00ff";
 
-    private MetadataImage image =
-            Clusters.with(Clusters.atLevel(Clusters.of(2), 3), "orders", 2, List.of(List.of(1, 2)));
+    private MetadataImage image = Clusters.with(Clusters.of(2), "orders", 2, List.of(List.of(1, 2)));
     private final Uuid topic = Clusters.topic(image, "orders").id();
 
     private Errors ask(int broker, TierChange change) {
@@ -79,15 +77,6 @@ class TierDecisionsTest {
 
     private TierPointer pointer() {
         return image.tiers().topic(topic).pointer(0);
-    }
-
-    @Test
-    void belowLevel3NothingIsWritten() {
-        image = Clusters.atLevel(image, 2);
-
-        assertThat(ask(1, new TierChange.BindStore(Optional.empty(), STORE))).isEqualTo(Errors.INVALID_CONFIG);
-        assertThat(enable()).contains("ottla cluster level --raise");
-        assertThat(image.tiers()).isEqualTo(TiersImage.EMPTY);
     }
 
     @Test

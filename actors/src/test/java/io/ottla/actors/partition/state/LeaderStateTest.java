@@ -320,17 +320,6 @@ class LeaderStateTest {
     }
 
     @Test
-    void aFollowerThatNeverReportsTheNewStartJoinsAfterAMinute() {
-        LeaderState leader = elected(List.of(1, 3), 1, 10);
-        leader.setDeletedBelow(5);
-        fetch(leader, 2, 10);
-        fetch(leader, 3, 10);
-
-        assertThat(leader.propose(nowMs + 60_000)).isEmpty();
-        assertThat(members(leader.propose(nowMs + 60_001))).containsExactly(1, 2, 3);
-    }
-
-    @Test
     void theLowWatermarkIsThatOfTheReplicasThatServeOrMayLead() {
         LeaderState leader = elected(ALL, 1, 0);
         leader.appended(10, 10, nowMs);

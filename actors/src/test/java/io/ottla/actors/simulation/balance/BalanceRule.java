@@ -20,7 +20,7 @@ enum BalanceRule {
     B6_WAIT_AFTER_A_RESTART,
     /** Broken by dropping the orders to cancel. */
     B7_CANCEL_FOR_A_LOST_TARGET,
-    /** Broken by having repairs planned without reports. */
+    /** Broken by having repairs planned with reports of empty disks. */
     R13_NO_REPAIR_FILLS_A_DISK,
     /** Broken by showing the voters' plan brokers without racks. */
     Q9_SPREAD_OVER_RACKS,

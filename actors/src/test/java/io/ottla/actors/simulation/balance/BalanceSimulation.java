@@ -64,7 +64,7 @@ class BalanceSimulation {
     }
 
     private static BalancedCluster run(long seed, Set<BalanceRule> broken) {
-        BalancedCluster cluster = new BalancedCluster(seed * 7_919, 3, broken);
+        BalancedCluster cluster = new BalancedCluster(seed * 7_919, false, broken);
         Random random = cluster.random;
         int racks = random.nextInt(4);
         for (int count = 2 + random.nextInt(3); count > 0; count--) {

@@ -9,6 +9,7 @@ import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.LoadReport;
 import io.ottla.actors.controller.state.BalanceDecisions;
+import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
 import io.ottla.actors.controller.state.EventsAndReply;
@@ -30,6 +31,7 @@ import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.balance.BalanceMode;
 import io.ottla.balance.BalanceOrder;
 import io.ottla.balance.BalanceStatus;
 import java.util.ArrayList;
@@ -87,17 +89,20 @@ final class BalancedCluster {
     /** A report, and how many moves had finished when it was measured. */
     record Report(LoadReport load, long finishedMoves) {}
 
-    BalancedCluster(long seed, int level, Set<BalanceRule> broken) {
+    BalancedCluster(long seed, boolean migrated, Set<BalanceRule> broken) {
         random = new Random(seed);
         sabotage = new Sabotage(this, broken);
         votes = new SimulatedVotes(this, seed % 2 == 0 ? 5 : 3);
         changeController();
-        commit(level == 3 ? decisions.begin() : List.of(new MetadataEvent.ClusterLevelRaised(level)));
+        commit(
+                migrated
+                        ? List.of(new MetadataEvent.ClusterLevelRaised(5))
+                        : ClusterLevel.atElection(MetadataImage.EMPTY));
         set("ottla.balance.settle.ms", SETTLE_MS);
     }
 
     BalancedCluster() {
-        this(1, 3, Set.of());
+        this(1, false, Set.of());
     }
 
     void changeController() {
@@ -180,10 +185,6 @@ final class BalancedCluster {
                 .isEmpty()) {
             invariants.placedByOperator(id);
         }
-    }
-
-    void raiseLevel() {
-        commit(List.of(new MetadataEvent.ClusterLevelRaised(3)));
     }
 
     void set(String name, Object value) {
@@ -320,8 +321,9 @@ final class BalancedCluster {
             decide(known);
         }
         Round round = sabotage.broken().contains(BalanceRule.R13_NO_REPAIR_FILLS_A_DISK)
-                ? balancer.round(image, List.of(), brokers.keySet(), settings, nowMs)
-                : balancer.round(sabotage.seen(image), loads, Set.of(), settings, nowMs);
+                ? balancer.round(
+                        image, loads.stream().map(BalancedCluster::withRoom).toList(), onlyRepairs(), nowMs)
+                : balancer.round(sabotage.seen(image), loads, settings, nowMs);
         BalanceOrders orders = sabotage.orders(round.orders());
         invariants.planned(orders, round.directories(), reports);
         round.directories().forEach((id, places) -> places.forEach(brokers.get(id)::place));
@@ -394,5 +396,17 @@ final class BalancedCluster {
 
     List<Move> copies() {
         return begun.stream().filter(move -> move.kind() == Move.Kind.REPLICA).toList();
+    }
+
+    private BalanceSettings onlyRepairs() {
+        return BalanceSettings.of(BrokerSettings.of(Map.of(BalanceMode.SETTING, "off")), image);
+    }
+
+    private static LoadReport withRoom(LoadReport load) {
+        List<LoadReport.DirectoryLoad> empty = load.directories().stream()
+                .map(one -> new LoadReport.DirectoryLoad(
+                        one.path(), 1L << 50, 1L << 50, one.failed(), one.cordonedAtStart(), one.holdsJournal()))
+                .toList();
+        return new LoadReport(load.brokerId(), load.incarnation(), load.sequenceNr(), empty, load.topics());
     }
 }

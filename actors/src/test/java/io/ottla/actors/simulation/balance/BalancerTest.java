@@ -112,9 +112,9 @@ class BalancerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void healingSpreadsLeadersAtEveryLevel(int level) {
-        BalancedCluster old = new BalancedCluster(1, level, Set.of()).join(1);
+    @ValueSource(booleans = {false, true})
+    void healingSpreadsLeaders(boolean migrated) {
+        BalancedCluster old = new BalancedCluster(1, migrated, Set.of()).join(1);
         old.set(BalanceMode.SETTING, "off");
         old.create("orders", 10, -1, 1_000);
         old.join(2, 3).runUntilQuiet();
@@ -194,18 +194,11 @@ class BalancerTest {
     }
 
     @Test
-    void anUpgradedClusterOnlyPlansUntilAnOperatorRunsThePlan() {
-        BalancedCluster upgraded = new BalancedCluster(1, 2, Set.of()).join(1, 2, 3);
+    void aClusterFromBeforeTheBalancerOnlyPlansUntilAnOperatorRunsThePlan() {
+        BalancedCluster upgraded = new BalancedCluster(1, true, Set.of()).join(1, 2, 3);
         upgraded.create("orders", 12, 3, GB);
         upgraded.join(4).runUntilQuiet();
         assertThat(upgraded.status.plannedMoves()).isGreaterThanOrEqualTo(9);
-        assertThat(upgraded.status.paused().reason()).isEqualTo("level");
-        assertThat(upgraded.alter(BalanceRun.PLACE, BalanceOrder.EXECUTE.label(), "")
-                        .message())
-                .contains("ottla cluster level --raise");
-
-        upgraded.raiseLevel();
-        upgraded.runUntilQuiet();
         assertThat(upgraded.status.mode()).isEqualTo("plan");
         assertThat(upgraded.begun).isEmpty();
         upgraded.order(BalanceOrder.EXECUTE, "");

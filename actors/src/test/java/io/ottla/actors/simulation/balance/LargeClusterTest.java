@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
@@ -43,7 +42,7 @@ class LargeClusterTest {
         List<LoadReport> reports = reports(image);
 
         BalanceStatus status = new Balancer()
-                .round(image, reports, Set.of(), BalanceSettings.of(BrokerSettings.defaults(), image), 0)
+                .round(image, reports, BalanceSettings.of(BrokerSettings.defaults(), image), 0)
                 .status();
 
         double share = 3.0 * PARTITIONS / (BROKERS + added);
@@ -57,7 +56,7 @@ class LargeClusterTest {
     }
 
     private static MetadataImage image(int partitionsPerTopic, int racks, int added) {
-        List<MetadataEvent> events = new ArrayList<>(List.of(new MetadataEvent.ClusterLevelRaised(3)));
+        List<MetadataEvent> events = new ArrayList<>(List.of(new MetadataEvent.ClusterLevelRaised(5)));
         for (int id = 0; id < BROKERS + added; id++) {
             Optional<String> rack = racks == 0 ? Optional.empty() : Optional.of("rack-" + id % racks);
             events.add(new MetadataEvent.BrokerRegistered(

@@ -6,6 +6,7 @@ import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.limits.Capability;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -76,7 +77,7 @@ final class ClusterTraffic {
             }
         });
         LogsReported logs = node.logsWithoutLeader();
-        if (!logs.logs().isEmpty() && world.rules.keeps(Rule.COMPARE_LOGS)) {
+        if (!logs.logs().isEmpty()) {
             world.network.send(node.id(), host, () -> {
                 if (world.node(host).isRunning()) {
                     world.controller.reported(term, logs, world.time.nowMs());
@@ -115,7 +116,7 @@ final class ClusterTraffic {
                 List.of(node.logDir()),
                 node.cleanEpoch(),
                 0,
-                world.rules.reads(),
+                Capability.NEWEST_LEVEL,
                 logs,
                 Optional.of(new Controller.LogChanges(List.of(), List.of(), 0, node.forced())),
                 Optional.empty(),

@@ -170,7 +170,6 @@ final class SimulatedNode implements Brokers {
         disk.setTime(world.wallMs());
         directory = LogDirectory.open(disk, LOGS, LogDirectoryOptions.DEFAULT);
         UUID process = incarnation();
-        directory.useLastingNames();
         directory.writeAhead().start(WRITE_AHEAD_BYTES, reclaim -> after(process, RECLAIM_MS, reclaim));
     }
 
@@ -390,7 +389,12 @@ final class SimulatedNode implements Brokers {
                         .map(PartitionView::log)
                         .map(LogHistory::of)
                         .ifPresent(history -> reported.add(new LogsReported.Log(
-                                topic.id(), partition.partition(), partition.leaderEpoch(), Optional.of(history))));
+                                topic.id(),
+                                partition.partition(),
+                                partition.leaderEpoch(),
+                                Optional.of(history)
+                                        .filter(_ -> world.rules.keeps(Rule.COMPARE_LOGS)
+                                                || partition.lastKnownLeader() == id))));
             }
         }
         return new LogsReported(id, incarnation(), reported);

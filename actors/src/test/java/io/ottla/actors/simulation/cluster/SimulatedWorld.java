@@ -3,6 +3,7 @@ package io.ottla.actors.simulation.cluster;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.simulation.SimulatedNetwork;
 import io.ottla.actors.simulation.SimulatedTime;
+import io.ottla.limits.Capability;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -15,8 +16,8 @@ final class SimulatedWorld {
     private static final long MAX_LAG_MS = 300;
     private static final int FORCED_OF_TEN = 3;
 
-    /** Each older level gets one of so many seeds, and the newest the rest. */
-    private static final int LEVEL_CHOICES = 17;
+    /** The level of the release before gets one of so many seeds, and the newest the rest. */
+    private static final int LEVEL_CHOICES = 4;
 
     final Random random;
     final SimulatedTime time = new SimulatedTime();
@@ -61,7 +62,7 @@ final class SimulatedWorld {
                 rules,
                 invariants,
                 this::onCommit,
-                Math.min(rules.reads(), 1 + Math.floorMod(seed, LEVEL_CHOICES)),
+                Math.floorMod(seed, LEVEL_CHOICES) == 0 ? Capability.OLDEST_LEVEL : Capability.NEWEST_LEVEL,
                 random);
     }
 

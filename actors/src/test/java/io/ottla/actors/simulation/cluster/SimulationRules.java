@@ -1,6 +1,5 @@
 package io.ottla.actors.simulation.cluster;
 
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.storage.config.LogConfig;
@@ -41,11 +40,6 @@ record SimulationRules(
         return new PartitionActor.Settings(
                 logs(waitsForDisk),
                 new ReplicationRules(keeps(Rule.STAND_WHILE_TOO_FEW_ARE_IN_SYNC) ? minInSync : 1, maxLagMs));
-    }
-
-    /** The level that every process reads. One that reads level 3 is not asked for its logs. */
-    int reads() {
-        return keeps(Rule.COMPARE_LOGS) ? Feature.OTTLA_VERSION.max() : 3;
     }
 
     boolean keeps(Rule rule) {

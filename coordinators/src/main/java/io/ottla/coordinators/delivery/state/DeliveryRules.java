@@ -7,14 +7,12 @@ import io.ottla.coordinators.share.state.DeliveryState;
  *
  * @param lockMs how long a member holds a record
  * @param deliveryLimit after so many deliveries a record has failed
- * @param maxInFlight the most unfinished records that are not delayed; below level 4, all from the start offset to the last delivered one
+ * @param maxInFlight the most unfinished records that are not delayed
  * @param committedOnly whether open and aborted transactions are withheld
  * @param offsetReset {@code earliest}, {@code latest}, or {@code by_duration:} and a duration
  * @param letters where failed records go
  * @param backoffMs the delay after a record's first failed delivery. It doubles with each further one, up to {@code maxBackoffMs}
  * @param httpBackoffMs the same after an HTTP worker's release that names no delay
- * @param storesLeases whether leases, delays and drops are stored, and finished records make room at once
- * @param writesChanges whether a write has only what has changed, and stores which records were only released
  */
 public record DeliveryRules(
         int lockMs,
@@ -26,9 +24,7 @@ public record DeliveryRules(
         LetterRules letters,
         int backoffMs,
         int httpBackoffMs,
-        int maxBackoffMs,
-        boolean storesLeases,
-        boolean writesChanges) {
+        int maxBackoffMs) {
     /** While so many records of a partition are delayed, it delivers no new ones. Those that are out may still be delayed. */
     static final int MAX_DELAYED = 10_000;
 

@@ -28,8 +28,6 @@ public record DeliveryTally(
     /** How many new records may be delivered; 0 or less for none. */
     long room(DeliveryRules rules) {
         long inFlight = endOffset - startOffset;
-        return rules.storesLeases()
-                ? Math.min(rules.maxInFlight() - (inFlight - complete - delayed), DeliveryRules.MAX_DELAYED - delayed)
-                : rules.maxInFlight() - inFlight;
+        return Math.min(rules.maxInFlight() - (inFlight - complete - delayed), DeliveryRules.MAX_DELAYED - delayed);
     }
 }

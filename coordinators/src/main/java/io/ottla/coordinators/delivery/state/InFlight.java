@@ -148,11 +148,10 @@ final class InFlight {
 
     /**
      * Archives what the log has lost, and returns whether there was any. A failed record still gets its dead letter. A held one waits for
-     * its verdict, except below level 4, where it would stop its partition.
+     * its verdict.
      */
-    boolean removeBelow(long offset, DeliveryRules rules) {
-        Predicate<Standing> open = standing -> standing.state() == DeliveryState.AVAILABLE
-                || (standing.state() == DeliveryState.ACQUIRED && !rules.storesLeases());
+    boolean removeBelow(long offset) {
+        Predicate<Standing> open = standing -> standing.state() == DeliveryState.AVAILABLE;
         long waited = Math.max(0, offset - end);
         boolean any = waited > 0;
         for (Run run : runs.overlapping(0, offset - 1)) {

@@ -130,9 +130,6 @@ public final class Selection {
         if (first > last || full) {
             return;
         }
-        if (!rules.storesLeases()) {
-            room = records.start() + rules.maxInFlight() - first;
-        }
         if (room <= 0 || throttled) {
             full = true;
         } else {

@@ -92,10 +92,8 @@ public final class SharePartition {
         if (version.isEmpty()) {
             return Optional.empty();
         }
-        DeliveryRules rules = host.rules();
-        StateRequest request = writes == null
-                ? new StateRequest.Read(id, leaderEpoch, rules.storesLeases() ? writer : 0, host.epochs())
-                : writes.next(id, rules);
+        StateRequest request =
+                writes == null ? new StateRequest.Read(id, leaderEpoch, writer, host.epochs()) : writes.next(id);
         return Optional.of(new StateCall(loads, version.getAsLong(), request));
     }
 
@@ -234,7 +232,7 @@ public final class SharePartition {
 
     /** Archives what the log has lost. */
     public void logStartsAt(long offset, long nowMs) {
-        if (records != null && offset > records.start() && records.removeBelow(offset, host.rules())) {
+        if (records != null && offset > records.start() && records.removeBelow(offset)) {
             sync.changed(nowMs);
         }
     }

@@ -34,22 +34,14 @@ final class StateWriter {
         storedFailures = failures(loaded.batches());
     }
 
-    StateRequest.Write next(SharePartitionId id, DeliveryRules rules) {
-        long since = rules.writesChanges() ? confirmed : 0;
+    StateRequest.Write next(SharePartitionId id) {
         Runs runs = records.runs();
-        List<StateBatch> batches = form.batches(since > 0 ? runs.unstored() : runs.all(), rules);
+        List<StateBatch> batches = form.batches(confirmed > 0 ? runs.unstored() : runs.all());
+        Revision revision = new Revision(writer, runs.changes() + 1);
         return new StateRequest.Write(
                 id,
-                rules.storesLeases()
-                        ? new StoredState(
-                                stateEpoch,
-                                leaderEpoch,
-                                records.start(),
-                                batches,
-                                records.drops(),
-                                new Revision(writer, runs.changes() + 1))
-                        : new StoredState(stateEpoch, leaderEpoch, records.start(), batches),
-                since);
+                new StoredState(stateEpoch, leaderEpoch, records.start(), batches, records.drops(), revision),
+                confirmed);
     }
 
     /** The coordinator has stored this write, which is newer than those it has confirmed before. */

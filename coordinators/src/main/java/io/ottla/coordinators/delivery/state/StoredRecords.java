@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Translates between the records in flight and their stored form. A member's lock is not stored; a lease and a delay are, from level 4.
+ * Translates between the records in flight and their stored form. A member's lock is not stored; a lease and a delay are.
  *
  * @param wallAheadMs the wall clock less the steady one, when the state was loaded
  */
@@ -20,7 +20,7 @@ record StoredRecords(long wallAheadMs) {
     InFlight load(long startOffset, StoredState state, DeliveryRules rules, long nowMs) {
         InFlight records = new InFlight(startOffset, state.drops());
         for (StateBatch batch : state.batches()) {
-            // Below level 5, nobody knows how the earlier deliveries have ended.
+            // A state from before level 5 does not say how the earlier deliveries have ended.
             boolean retried = batch.deliveryCount() > (batch.note().lease() > 0 ? 1 : 0);
             boolean open = !batch.state().isFinal() && batch.state() != DeliveryState.ARCHIVING;
             Standing standing = standing(batch, rules, nowMs)
@@ -48,24 +48,21 @@ record StoredRecords(long wallAheadMs) {
                 batch.state(), count, 0, "", 0, 0, false, !note.reason().isEmpty(), note.reason());
     }
 
-    /** What a later leader needs. A record that a member holds is stored as it was before this delivery. At level 4 no offset is left out. */
-    List<StateBatch> batches(Collection<Run> runs, DeliveryRules rules) {
-        boolean storesLeases = rules.storesLeases();
+    /** What a later leader needs. A record that a member holds is stored as it was before this delivery. No offset is left out. */
+    List<StateBatch> batches(Collection<Run> runs) {
         List<StateBatch> batches = new ArrayList<>(runs.size());
         for (Run run : runs) {
             Standing standing = run.standing();
             standing =
                     standing.state() == DeliveryState.ACQUIRED && !standing.isLeased() ? standing.unused() : standing;
-            if (storesLeases || standing.state() != DeliveryState.AVAILABLE || standing.deliveryCount() > 0) {
-                Note note = storesLeases ? note(standing, rules) : Note.NONE;
-                batches.add(new StateBatch(run.first(), run.last(), standing.state(), standing.deliveryCount(), note));
-            }
+            batches.add(new StateBatch(
+                    run.first(), run.last(), standing.state(), standing.deliveryCount(), note(standing)));
         }
         return batches;
     }
 
-    private Note note(Standing standing, DeliveryRules rules) {
-        boolean onlyReleased = rules.writesChanges() && standing.deliveryCount() > 0 && !standing.expired();
+    private Note note(Standing standing) {
+        boolean onlyReleased = standing.deliveryCount() > 0 && !standing.expired();
         return standing.untilMs() == 0 && standing.reason().isEmpty() && !onlyReleased
                 ? Note.NONE
                 : new Note(

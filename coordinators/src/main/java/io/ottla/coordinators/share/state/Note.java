@@ -1,12 +1,12 @@
 package io.ottla.coordinators.share.state;
 
 /**
- * What is stored of records beside their state, from level 4.
+ * What is stored of records beside their state.
  *
  * @param untilMs when their lease or their delay ends, wall clock; 0 without either
  * @param lease the number of the lease that holds them; 0 without one
  * @param reason why a worker has rejected them, until their dead letters are written
- * @param onlyReleased whether a worker has released them after each of their deliveries, from level 5
+ * @param onlyReleased whether a worker has released them after each of their deliveries
  */
 public record Note(long untilMs, long lease, String reason, boolean onlyReleased) {
     /** Says nothing. */

@@ -7,7 +7,7 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * The share coordinator's answer.
  *
- * @param state without batches if it answers {@link StateRequest.Summarize} from a node of 0.2.0. The answer to a write need not have it
+ * @param state the answer to a write need not have it
  * @param completeCount {@link StoredState#completeCount} of the whole state
  */
 public record StateAnswer(Errors error, StoredState state, int completeCount) {

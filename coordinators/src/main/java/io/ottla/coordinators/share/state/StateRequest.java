@@ -25,7 +25,7 @@ public sealed interface StateRequest {
             epochs = List.copyOf(epochs.subList(Math.max(0, epochs.size() - MAX_EPOCHS), epochs.size()));
         }
 
-        /** The read of a leader below level 4, whose writes have no {@link Revision}. */
+        /** A read as Kafka's API has it. Its caller's writes have no {@link Revision}. */
         public Read(SharePartitionId id, int leaderEpoch) {
             this(id, leaderEpoch, 0, List.of());
         }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param leaderEpoch of the last leader that has read the state; {@link #UNSET} until one has
  * @param startOffset everything below it is done with; {@link #UNSET} until the reset policy has been applied
  * @param batches states from the start offset on; an offset without one has not been delivered
- * @param drops since the group began here, or was reset; counted from level 4
+ * @param drops since the group began here, or was reset
  */
 public record StoredState(
         int stateEpoch, int leaderEpoch, long startOffset, List<StateBatch> batches, Drops drops, Revision revision) {

@@ -99,12 +99,10 @@ class DeliveryTest {
     void nothingNewIsDeliveredBeyondTheLimitInFlight() {
         queue.maxInFlight = 25;
         assertThat(queue.fetch("a", 500, true)).containsExactly("0-24/1");
-        queue.say("a", 1, 24, AcknowledgementType.ACCEPT);
         assertThat(queue.fetch("b", 500, false)).isEmpty();
 
-        queue.say("a", 0, 0, AcknowledgementType.ACCEPT);
-
-        assertThat(queue.fetch("b", 500, false)).containsExactly("25-49/1");
+        queue.say("a", 1, 24, AcknowledgementType.ACCEPT);
+        assertThat(queue.fetch("b", 500, true)).containsExactly("25-48/1");
     }
 
     @Test
@@ -139,7 +137,7 @@ class DeliveryTest {
         queue.say("a", 3, 4, AcknowledgementType.REJECT);
         queue.partition.logStartsAt(50, queue.nowMs);
         queue.sync().failOver();
-
+        queue.partition.logStartsAt(50, queue.nowMs);
         List<Run> failed = queue.partition.failed();
         assertThat(failed).extracting(Run::first, Run::last).containsExactly(tuple(3L, 4L));
         assertThat(queue.partition.isSettled()).isFalse();

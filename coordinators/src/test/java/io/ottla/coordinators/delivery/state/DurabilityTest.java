@@ -114,7 +114,7 @@ class DurabilityTest {
     @Test
     void aFencedLeaderEnds() {
         queue.fetch("a", 10, false);
-        queue.coordinator.call(new StateRequest.Read(TestState.ID, 1));
+        queue.coordinator.call(new StateRequest.Read(TestState.ID, 1, 7, List.of()));
 
         assertThat(queue.say("a", 0, 9, AcknowledgementType.ACCEPT)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(queue.fetch("a", 10, false)).isEmpty();

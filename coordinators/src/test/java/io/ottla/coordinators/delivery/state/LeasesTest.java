@@ -35,8 +35,7 @@ class LeasesTest {
     private record Lease(long offset, long number) {}
 
     @BeforeEach
-    void raise() {
-        queue.storesLeases = true;
+    void load() {
         queue.sync();
     }
 
@@ -131,7 +130,7 @@ class LeasesTest {
     void everyRecordIsAcceptedOrCountedAsDropped() {
         for (int seed = 0; seed < 300; seed++) {
             LeasesTest history = new LeasesTest();
-            history.raise();
+            history.load();
             long accepted = history.work(new Random(seed));
 
             Drops drops = history.queue.sync().coordinator.stored().drops();
@@ -261,9 +260,8 @@ class LeasesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, true, 0-0/3 1-1/1", "true, false, 1-2/1", "false, true, 1-2/1"})
-    void aRecordThatWasAlwaysReleasedRunsAmongOthers(boolean level5, boolean trustsReleases, String fetched) {
-        queue.writesChanges = level5;
+    @CsvSource({"true, 0-0/3 1-1/1", "false, 1-2/1"})
+    void aRecordThatWasAlwaysReleasedRunsAmongOthers(boolean trustsReleases, String fetched) {
         queue.deliveryLimit = 3;
         say(lease(HOUR_MS), Kind.RELEASE);
         Lease second = lease(HOUR_MS);
@@ -360,10 +358,13 @@ class LeasesTest {
             queue.partition.confirm(any -> {}, queue.nowMs);
             StoredState stored = queue.sync().coordinator.stored();
 
-            queue.writesChanges = false;
             queue.partition.confirm(any -> {}, queue.nowMs);
+            queue.partition.answered(
+                    queue.partition.takeCall(queue.nowMs).orElseThrow(),
+                    StateAnswer.of(StateRequest.Write.WHOLE_STATE_NEEDED),
+                    queue.nowMs);
             var whole = (StateRequest.Write)
-                    queue.partition.takeCall(queue.nowMs).orElseThrow().request();
+                    queue.partition.takeCall(queue.nowMs + 1_000).orElseThrow().request();
 
             assertThat(whole.since()).isZero();
             assertThat(words(stored)).as("seed %d", seed).isEqualTo(words(whole.state()));
@@ -383,7 +384,6 @@ class LeasesTest {
     private static TestQueue afterTroubles(int seed) {
         Random random = new Random(seed);
         TestQueue queue = new TestQueue(0);
-        queue.storesLeases = true;
 
         queue.deadLetterTopic = "dlq.jobs";
         queue.backoffMs = 500;
@@ -573,30 +573,30 @@ class LeasesTest {
     }
 
     @Test
-    void aLateWriteUndoesNoLaterOneAlsoFromBeforeTheLevelWasRaised() {
-        TestQueue old = new TestQueue(0).sync();
-        old.fetch("java", 5, true);
-        old.partition.acknowledge(
+    void aLateWriteUndoesNoLaterOne() {
+        TestQueue jobs = new TestQueue(0).sync();
+        jobs.fetch("java", 5, true);
+        jobs.partition.acknowledge(
                 "java", List.of(new Acknowledgement(1, 1, AcknowledgementType.RELEASE)), any -> {}, 0);
-        List<StateCall> late = new ArrayList<>(List.of(old.partition.takeCall(0).orElseThrow()));
-        old.storesLeases = true;
+        List<StateCall> late =
+                new ArrayList<>(List.of(jobs.partition.takeCall(0).orElseThrow()));
         for (long offset : List.of(2L, 3L)) {
-            old.pass(1_000);
-            old.partition.acknowledge(
+            jobs.pass(1_000);
+            jobs.partition.acknowledge(
                     "java",
                     List.of(new Acknowledgement(offset, offset, AcknowledgementType.ACCEPT)),
                     any -> {},
-                    old.nowMs);
-            late.add(old.partition.takeCall(old.nowMs).orElseThrow());
+                    jobs.nowMs);
+            late.add(jobs.partition.takeCall(jobs.nowMs).orElseThrow());
         }
 
         Collections.reverse(late);
-        late.forEach(call -> old.partition.answered(call, old.coordinator.call(call.request()), old.nowMs));
+        late.forEach(call -> jobs.partition.answered(call, jobs.coordinator.call(call.request()), jobs.nowMs));
 
-        assertThat(old.say("java", 0, 0, AcknowledgementType.ACCEPT).code())
+        assertThat(jobs.say("java", 0, 0, AcknowledgementType.ACCEPT).code())
                 .as("the locks have lasted")
                 .isZero();
-        old.failOver();
-        assertThat(old.fetch("other", 2, true)).containsExactly("1-1/2", "4-4/1");
+        jobs.failOver();
+        assertThat(jobs.fetch("other", 2, true)).containsExactly("1-1/2", "4-4/1");
     }
 }

@@ -24,8 +24,6 @@ final class TestQueue implements SharePartition.Host {
     LongPredicate deliverable = offset -> true;
     int backoffMs;
     int httpBackoffMs;
-    boolean storesLeases;
-    boolean writesChanges = true;
     long writtenBatches;
     long nowMs;
     SharePartition partition;
@@ -49,9 +47,7 @@ final class TestQueue implements SharePartition.Host {
                 new LetterRules(deadLetterTopic, false, Optional.empty(), true),
                 backoffMs,
                 Math.max(backoffMs, httpBackoffMs),
-                MAX_BACKOFF_MS,
-                storesLeases,
-                storesLeases && writesChanges);
+                MAX_BACKOFF_MS);
     }
 
     @Override

@@ -61,9 +61,7 @@ final class LeaderTerm implements SharePartition.Host {
                 new LetterRules("", true, Optional.empty(), true),
                 20,
                 30,
-                50,
-                world.storesLeases(),
-                world.writesChanges());
+                50);
     }
 
     @Override
@@ -73,7 +71,8 @@ final class LeaderTerm implements SharePartition.Host {
 
     @Override
     public long draw() {
-        return world.cluster().random().nextLong(1, Long.MAX_VALUE);
+        // The writer's number fences a former leader too.
+        return world.keeps(QueueRule.FENCE_LEADERS) ? world.cluster().random().nextLong(1, Long.MAX_VALUE) : 1;
     }
 
     @Override

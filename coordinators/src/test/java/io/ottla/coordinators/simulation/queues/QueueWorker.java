@@ -35,7 +35,7 @@ final class QueueWorker {
                 member,
                 1 + random.nextInt(10),
                 random.nextBoolean(),
-                world.storesLeases() && random.nextInt(3) == 0,
+                random.nextInt(3) == 0,
                 random.nextInt(5) == 0,
                 false);
         toLeader(leader -> {

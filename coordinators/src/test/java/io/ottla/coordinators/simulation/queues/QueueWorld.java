@@ -35,7 +35,6 @@ final class QueueWorld implements Workload {
     private final Map<Integer, StateTerm> coordinators = new TreeMap<>();
     private Optional<SimulatedCluster> begun = Optional.empty();
     private boolean peace;
-    private long raisedAtMs;
     private long produced;
     private long finished;
 
@@ -53,16 +52,6 @@ final class QueueWorld implements Workload {
 
     long nowMs() {
         return cluster().time().nowMs();
-    }
-
-    /** Level 5 follows level 4 after a while. */
-    boolean writesChanges() {
-        return storesLeases() && nowMs() - raisedAtMs >= 1_000;
-    }
-
-    boolean storesLeases() {
-        // From level 4, the writer's number would fence a former leader too.
-        return nowMs() >= raisedAtMs && keeps(QueueRule.FENCE_LEADERS);
     }
 
     boolean isPeace() {
@@ -90,8 +79,6 @@ final class QueueWorld implements Workload {
     @Override
     public void begin(SimulatedCluster cluster) {
         begun = Optional.of(cluster);
-        raisedAtMs = List.of(0L, 0L, nowMs() + cluster.random().nextInt(3_000), Long.MAX_VALUE)
-                .get(cluster.random().nextInt(4));
         IntStream.range(0, 4).forEach(number -> new QueueWorker(this, "worker-" + number).fetch());
     }
 

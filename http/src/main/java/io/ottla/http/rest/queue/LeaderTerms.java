@@ -6,7 +6,7 @@ import org.apache.kafka.common.message.ShareFetchResponseData;
 /**
  * What an Ottla leader adds to the response to a fetch.
  *
- * @param areKnown false for Apache Kafka and for leaders of 0.2.0, which add nothing
+ * @param areKnown false for Apache Kafka, which adds nothing
  * @param holdsLeases whether the fetched records are to become {@link StoredLease}s
  * @param aloneFromDelivery a fetched record must run alone if its delivery count has reached this
  * @param emptiness why the fetch had no records, if it had none

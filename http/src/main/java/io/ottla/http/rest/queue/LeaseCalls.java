@@ -56,8 +56,8 @@ final class LeaseCalls {
         USED,
         GONE,
         RENEWAL_FORBIDDEN,
-        /** Only leaders of 0.3.0 answer this. */
-        TOO_MANY_DELAYS,
+        /** No leader sends this number. */
+        UNUSED,
         TOO_MANY_REASONS
     }
 

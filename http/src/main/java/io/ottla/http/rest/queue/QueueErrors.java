@@ -1,7 +1,6 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.kafka.KafkaFailures;
-import io.ottla.limits.Capability;
 import io.ottla.web.endpoint.HttpError;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
@@ -98,10 +97,7 @@ public final class QueueErrors {
     }
 
     private static HttpError noShareGroups() {
-        return HttpError.coded(
-                BAD_REQUEST,
-                "The cluster has no share groups: they need format level " + Capability.SHARE_GROUPS.level()
-                        + " and share.version 1 or higher");
+        return HttpError.coded(BAD_REQUEST, "The cluster has no share groups: they need share.version 1 or higher");
     }
 
     private static HttpError forbidden(QueueId queue, String resource) {
@@ -118,11 +114,7 @@ public final class QueueErrors {
                     case USED -> leaseOver("its receipt was used for another verdict");
                     case GONE -> leaseOver("it has expired, its receipt was used, or the group was reset");
                     case RENEWAL_FORBIDDEN -> notRenewed("The group has share.renew.acknowledge.enable=false.");
-                    case TOO_MANY_DELAYS ->
-                        HttpError.coded(
-                                TOO_MANY,
-                                "The partition has 5000 delayed records. The lease runs on: release without delay_ms, or later");
-                    case TOO_MANY_REASONS ->
+                    case UNUSED, TOO_MANY_REASONS ->
                         HttpError.coded(
                                 TOO_MANY,
                                 "Too many reasons wait for their dead letters. The lease runs on: reject without a reason, or later");
@@ -132,7 +124,6 @@ public final class QueueErrors {
     static HttpError needsStoredLeases() {
         return HttpError.coded(
                 BAD_REQUEST,
-                "A delay, a reason or begun=false needs a lease from an Ottla cluster at format level "
-                        + Capability.STORED_LEASES.level() + ". The lease runs on: repeat the call without");
+                "A delay, a reason or begun=false needs a lease from an Ottla cluster. The lease runs on: repeat the call without");
     }
 }

@@ -4,7 +4,6 @@ import io.ottla.clients.BrokerConnections;
 import io.ottla.http.rest.queue.state.Leases;
 import io.ottla.http.rest.queue.state.Leases.Lease;
 import io.ottla.http.rest.settings.RestSettings;
-import io.ottla.limits.Capability;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
@@ -163,8 +162,7 @@ final class QueueMember implements Runnable {
                 member,
                 calls,
                 leaseRequests,
-                lease -> lease.receipt(
-                        settings.peers().leaseKey(), queue, settings.allows().test(Capability.USER_RECEIPTS)));
+                lease -> lease.receipt(settings.peers().leaseKey(), queue));
         ShareFetcher fetches = new ShareFetcher(
                 member,
                 leaseRequests,

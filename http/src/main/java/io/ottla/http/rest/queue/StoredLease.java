@@ -20,8 +20,7 @@ record StoredLease(String topic, Uuid topicId, Place place, long number, int dur
         return new StoredLease(topic, topicId, place, number, grantedMs);
     }
 
-    /** {@code forUser}: whether all nodes take a receipt that is signed without the caller's groups. */
-    String receipt(NodeKey key, QueueId queue, boolean forUser) {
+    String receipt(NodeKey key, QueueId queue) {
         String name = String.join(
                 " ",
                 topic,
@@ -30,11 +29,10 @@ record StoredLease(String topic, Uuid topicId, Place place, long number, int dur
                 Long.toString(place.offset(), RADIX),
                 Long.toString(number, RADIX),
                 Long.toString(durationMs, RADIX));
-        return key.signedName(
-                name, context(forUser ? Caller.principal(queue.principal()) : queue.principal(), queue.group()));
+        return key.signedName(name, context(Caller.principal(queue.principal()), queue.group()));
     }
 
-    /** The lease of a receipt; empty unless a node gave it to this user for this group. One from below level 5 needs the same groups. */
+    /** The lease of a receipt; empty unless a node gave it to this user for this group. One from before the migration to level 5 needs the same groups. */
     static Optional<StoredLease> verified(NodeKey key, String receipt, String caller, String group) {
         if (receipt.length() > MAX_CHARS) {
             return Optional.empty();

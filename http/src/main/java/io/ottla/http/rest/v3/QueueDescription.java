@@ -4,7 +4,6 @@ import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.admin.group.QueueCounts;
-import io.ottla.limits.Capability;
 import io.ottla.limits.LetterTopic;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
@@ -52,8 +51,7 @@ record QueueDescription(ClusterAccess cluster, CallPool pool) {
                     throw HttpError.coded(
                             UNKNOWN,
                             "The leader of partition " + one.partition()
-                                    + " does not answer, or its cluster is no Ottla at format level "
-                                    + Capability.STORED_LEASES.level());
+                                    + " does not answer, or its cluster is no Ottla");
                 });
         ObjectNode queue = Json.object().put("kind", "KafkaQueue");
         queue.putObject("metadata").put("self", links.url("share-groups", group, "topics", topic));

@@ -17,7 +17,7 @@ class StoredLeaseTest {
 
     @Test
     void aReceiptIsValidForItsUserInAnyGroups() {
-        String receipt = lease.receipt(key, queue, true);
+        String receipt = lease.receipt(key, queue);
 
         assertThat(StoredLease.verified(key, receipt, AFTER, "workers")).hasValue(lease);
         assertThat(StoredLease.verified(key, receipt, "Groups:ops User:dave", "workers"))
@@ -25,11 +25,12 @@ class StoredLeaseTest {
     }
 
     @Test
-    void belowLevel5AReceiptIsSignedAsOlderNodesVerifyItAndStaysValid() {
-        String receipt = lease.receipt(key, queue, false);
+    void aReceiptThatWasSignedWithTheCallersGroupsStaysValid() {
+        String name = key.verifiedName(lease.receipt(key, queue), "lease 10 User:carolworkers")
+                .orElseThrow();
 
-        assertThat(key.verifiedName(receipt, "lease 21 Groups:ops User:carolworkers"))
-                .isPresent();
+        String receipt = key.signedName(name, "lease 21 Groups:ops User:carolworkers");
+
         assertThat(StoredLease.verified(key, receipt, BEFORE, "workers")).hasValue(lease);
     }
 }

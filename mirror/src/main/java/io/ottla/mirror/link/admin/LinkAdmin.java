@@ -3,7 +3,6 @@ package io.ottla.mirror.link.admin;
 import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
-import io.ottla.limits.Capability;
 import io.ottla.parts.MirrorState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +24,6 @@ import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
-import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -179,14 +177,6 @@ public record LinkAdmin(Admin admin) {
         return result(admin.describeFeatures().featureMetadata())
                 .supportedFeatures()
                 .containsKey(FORMAT_FEATURE);
-    }
-
-    /** Whether this Ottla cluster has the format level for something. */
-    public boolean allows(Capability capability) {
-        FinalizedVersionRange level = result(admin.describeFeatures().featureMetadata())
-                .finalizedFeatures()
-                .get(FORMAT_FEATURE);
-        return level != null && capability.isAllowedAt(level.maxVersionLevel());
     }
 
     /** Whether a source has refused a request about mirrors for good, as Apache Kafka does. */

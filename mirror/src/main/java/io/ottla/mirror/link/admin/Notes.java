@@ -25,15 +25,15 @@ public enum Notes {
     ACL,
     /** The topics whose promote does not wait for groups that have members here. */
     SKIP_GROUPS,
-    /** By topic: when its promote is cancelled. Topics with the same time become writable together. Level 5. */
+    /** By topic: when its promote is cancelled. Topics with the same time become writable together. */
     DEADLINE,
     /** By topic: what its source becomes after the promote; see {@code Swap}. */
     SWAP,
     /** By promoted topic: whether its source was made read-only. */
     SOURCE_FROZEN,
-    /** By partition of a promoted topic: the source's offset up to which an operator has given its records up. Level 5. */
+    /** By partition of a promoted topic: the source's offset up to which an operator has given its records up. */
     ACCEPTED,
-    /** By partition of a promoted topic: the source's offset before which nothing is missing here. Level 5. */
+    /** By partition of a promoted topic: the source's offset before which nothing is missing here. */
     COMPARED,
     /** It has an entry once all topics have left the link. The link then mirrors no new ones. */
     SEARCH_ENDED,

@@ -1,6 +1,5 @@
 package io.ottla.mirror.link.commands;
 
-import io.ottla.limits.Capability;
 import io.ottla.mirror.link.HiddenTopics;
 import io.ottla.mirror.link.LinkPart;
 import io.ottla.mirror.link.Promotion;
@@ -209,10 +208,7 @@ final class MirrorCommands {
             refuseAllIfAny();
         }
         endSearch();
-        put(
-                Notes.DEADLINE,
-                limit.filter(time -> target.allows(Capability.LINK_WATCH))
-                        .map(time -> String.valueOf(System.currentTimeMillis() + time.toMillis())));
+        put(Notes.DEADLINE, limit.map(time -> String.valueOf(System.currentTimeMillis() + time.toMillis())));
         put(Notes.SKIP_GROUPS, skipGroups ? Optional.of("") : Optional.empty());
         // A promote of a topic that is being swapped only changes what it waits for.
         swap.ifPresent(then -> put(Notes.SWAP, Optional.of(then.name())));

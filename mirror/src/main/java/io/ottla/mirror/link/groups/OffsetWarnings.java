@@ -1,6 +1,5 @@
 package io.ottla.mirror.link.groups;
 
-import io.ottla.limits.Capability;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,8 +29,7 @@ public final class OffsetWarnings {
 
     private static final String NO_SHARE_GROUPS =
             "the start offsets of share groups are not copied, because this cluster has no"
-                    + " share groups: they need level " + Capability.SHARE_GROUPS.level()
-                    + " of ottla.version and share.version=1";
+                    + " share groups: they need share.version=1";
 
     private final Map<String, String> reasonsByTopic = new HashMap<>();
     private final Set<String> examined = new HashSet<>();

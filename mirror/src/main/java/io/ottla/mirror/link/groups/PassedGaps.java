@@ -2,7 +2,6 @@ package io.ottla.mirror.link.groups;
 
 import static io.ottla.clients.KafkaResults.result;
 
-import io.ottla.limits.Capability;
 import io.ottla.mirror.link.admin.Answers;
 import io.ottla.mirror.link.admin.LinkAdmin;
 import io.ottla.mirror.link.admin.MirrorAction;
@@ -29,7 +28,7 @@ public final class PassedGaps {
                         mirror.partitions().stream().filter(partition -> mirror.state(partition) == MirrorState.GAP))
                 .toList();
         // Without DESCRIBE on the cluster, the source may hide groups.
-        if (gaps.isEmpty() || !target.allows(Capability.LINK_WATCH) || source.deniesDescribeOnCluster()) {
+        if (gaps.isEmpty() || source.deniesDescribeOnCluster()) {
             return;
         }
         var listed = result(source.admin().listGroups().all());

@@ -3,7 +3,6 @@ package io.ottla.mirror.link.watch;
 import static java.util.Objects.requireNonNull;
 
 import io.ottla.clients.ClusterClients;
-import io.ottla.limits.Capability;
 import io.ottla.mirror.link.admin.Answers;
 import io.ottla.mirror.link.admin.Link;
 import io.ottla.mirror.link.admin.LinkAdmin;
@@ -231,18 +230,12 @@ public final class SourceWatch {
         });
         if (!changed.isEmpty()) {
             savedNanos = System.nanoTime();
-            if (target.allows(Capability.LINK_WATCH)) {
-                Notes.COMPARED.put(target, link.name(), changed.keySet(), subject -> changed.getOrDefault(subject, ""));
-            }
+            Notes.COMPARED.put(target, link.name(), changed.keySet(), subject -> changed.getOrDefault(subject, ""));
         }
     }
 
-    /** Gives up what the source of a topic has taken so far. A cluster that cannot store that stops watching the topic. */
+    /** Gives up what the source of a topic has taken so far. */
     public void accept(Link link, MirrorTopic topic, LeftBehind found) {
-        if (!target.allows(Capability.LINK_WATCH)) {
-            Notes.SOURCE_FROZEN.remove(target, link.name(), List.of(topic.name()));
-            return;
-        }
         Map<String, String> ends = new HashMap<>();
         found.ends().forEach((partition, end) -> {
             if (partition.topic().equals(topic.name())) {

@@ -5,7 +5,6 @@ import static io.ottla.clients.KafkaResults.result;
 import io.ottla.admin.InvalidChoiceException;
 import io.ottla.admin.Partitions;
 import io.ottla.admin.Settings;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
@@ -109,12 +107,11 @@ public final class Moves {
         if (bytesPerSecond < 1) {
             throw new InvalidChoiceException("the throttle must be at least 1 byte a second");
         }
-        FinalizedVersionRange level = result(admin.describeFeatures().featureMetadata())
+        if (!result(admin.describeFeatures().featureMetadata())
                 .finalizedFeatures()
-                .get(FEATURE);
-        if (level == null || !Capability.MOVE_THROTTLE.isAllowedAt(level.maxVersionLevel())) {
-            throw new InvalidRequestException("a throttle needs format level " + Capability.MOVE_THROTTLE.level()
-                    + " of " + FEATURE + "; see 'ottla cluster level'");
+                .containsKey(FEATURE)) {
+            throw new InvalidRequestException(
+                    "a throttle needs an Ottla cluster; on Apache Kafka, use kafka-reassign-partitions");
         }
         Settings.ofCluster(admin).set(Map.of(THROTTLE, Long.toString(bytesPerSecond)));
     }

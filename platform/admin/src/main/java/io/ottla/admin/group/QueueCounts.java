@@ -26,7 +26,7 @@ import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs of a queue, or of one of its partitions, as their leaders count them from level 4.
+ * The jobs of a queue, or of one of its partitions, as their leaders count them.
  *
  * @param waiting how many may be delivered now
  * @param heldBack how many of those are not delivered, because too many others are delayed or in flight
@@ -49,7 +49,7 @@ public record QueueCounts(
      * A partition that the group knows.
      *
      * @param startOffset -1 until the group has begun there
-     * @param counts null until then, below level 4, and if its leader does not answer
+     * @param counts null until then, and if its leader does not answer
      */
     public record Partition(
             String topic,

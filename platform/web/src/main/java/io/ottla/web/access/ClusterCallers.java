@@ -92,9 +92,6 @@ record ClusterCallers(Callers own, ClusterUsers cluster) {
             return new Gate.Passage.Answered(own.refusal(request, cluster.acceptsPasswords(), cluster.acceptsTokens()));
         }
         Identity caller = cluster.enforcesAcls() ? user.get() : Callers.withoutGroups(user.get());
-        Optional<String> obstacle = caller.carriesGroups() ? cluster.whyNoGroups() : Optional.empty();
-        return obstacle.isPresent()
-                ? new Gate.Passage.Answered(JsonError.response(StatusCodes.SERVICE_UNAVAILABLE, obstacle.get()))
-                : admit(Caller.named(request, caller));
+        return admit(Caller.named(request, caller));
     }
 }

@@ -30,9 +30,6 @@ public interface ClusterUsers extends Rights.Authority {
     /** Checks a signed token. */
     LoginResult checkToken(String token);
 
-    /** Why not all nodes would apply a caller's groups, if so. Such a caller is then refused. */
-    Optional<String> whyNoGroups();
-
     /** The user of a verified client certificate, if a certificate alone is a login. */
     Optional<String> certificateUser(X509Certificate certificate);
 }

@@ -324,7 +324,7 @@ public interface BrokerStats {
      *
      * @param committedOffset for a share group, its start offset
      * @param lag records up to the high watermark that are not committed or acknowledged yet; empty if the partition's leader did not answer
-     * @param jobs of a share group, from level 4
+     * @param jobs of a share group
      */
     record GroupOffset(
             String group, String topic, int partition, long committedOffset, OptionalLong lag, Optional<Jobs> jobs) {

@@ -20,15 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterCallersTest {
     /** A cluster in which a token is the text of its identity. */
-    private record Cluster(boolean enforcesAcls, boolean upgraded) implements ClusterUsers {
+    private record Cluster(boolean enforcesAcls) implements ClusterUsers {
         @Override
         public LoginResult checkToken(String token) {
             return LoginResult.of(Identity.parse(token));
-        }
-
-        @Override
-        public Optional<String> whyNoGroups() {
-            return upgraded ? Optional.empty() : Optional.of("raise the level");
         }
 
         @Override
@@ -78,16 +73,11 @@ class ClusterCallersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "true, true, Groups:ops User:a, Groups:ops User:a",
-        "true, false, Groups:ops User:a, 503",
-        "true, false, Groups:? User:a, 503",
-        "true, false, User:a, User:a",
-        "false, false, Groups:ops User:a, User:a"
+    @CsvSource({"true, Groups:ops User:a, Groups:ops User:a", "true, User:a, User:a", "false, Groups:ops User:a, User:a"
     })
-    void groupsGetNoFurtherWhileOlderNodesCannotReadThem(boolean acls, boolean upgraded, String token, String outcome) {
+    void groupsGetFurtherOnlyWhereAclsApply(boolean acls, String token, String outcome) {
         Callers none = new Callers(Optional.empty(), Optional.empty(), Optional.empty(), LoginLimit.NONE);
-        Gate.Passage passage = new ClusterCallers(none, new Cluster(acls, upgraded))
+        Gate.Passage passage = new ClusterCallers(none, new Cluster(acls))
                 .pass(HttpRequest.create("/topics")
                         .addHeader(RawHeader.create("Authorization", "Bearer " + token))
                         .addAttribute(

@@ -6,7 +6,6 @@ import io.ottla.actors.config.alter.AlterationResult;
 import io.ottla.actors.config.alter.ConfigAlteration;
 import io.ottla.actors.config.alter.ConfigOperation;
 import io.ottla.actors.config.alter.LoggerAlteration;
-import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.protocol.api.ContractRules;
@@ -81,8 +80,7 @@ final class ConfigDecision {
         if (resource.type() == ConfigResource.Type.TOPIC && result instanceof AlterationResult.Accepted valid) {
             Map<String, String> set = new HashMap<>();
             valid.changes().forEach((name, value) -> value.ifPresent(text -> set.put(name, text)));
-            return TierSwitch.findLevelFault(image, set)
-                    .or(() -> ContractRules.findFault(image, resource.name(), set))
+            return ContractRules.findFault(image, resource.name(), set)
                     .<AlterationResult>map(words -> new AlterationResult.Refused(Errors.INVALID_CONFIG, words))
                     .or(() -> new TopicPolicy(image, settings)
                             .ofSettings(resource.name(), valid.changes())

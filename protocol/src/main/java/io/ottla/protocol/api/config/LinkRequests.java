@@ -73,7 +73,7 @@ public final class LinkRequests {
     /** Checks what does not depend on the controller's state, and encrypts secrets. */
     static AlterationResult change(ClusterView cluster, ConfigAsked asked) {
         if (NodeSecret.of(cluster.image()).isEmpty()) {
-            return ConfigDecision.refused("The controller's version has no links. Upgrade all nodes.");
+            return ConfigDecision.refused("The cluster is still starting; try again.");
         }
         Map<String, String> given = new HashMap<>();
         Map<String, Optional<String>> values = new HashMap<>();

@@ -3,7 +3,6 @@ package io.ottla.protocol.api.group;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.BrokerImage;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.runtime.Coordinators;
 import io.ottla.coordinators.share.ShareStateTopic;
@@ -54,7 +53,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
         WrongLeader.leaveIfIsolated(broker, context);
         List<String> keys = context.version() >= BATCHED_SINCE ? request.coordinatorKeys() : List.of(request.key());
         ClusterView cluster = ClusterView.now(broker, access(broker, context));
-        boolean knowsShares = context.version() >= SHARE_SINCE && Feature.SHARE_VERSION.isOffered(cluster.image());
+        boolean knowsShares = context.version() >= SHARE_SINCE;
         Optional<Sought> sought = Sought.of(request.keyType()).filter(kind -> kind != Sought.SHARE || knowsShares);
         boolean shareDenied = request.keyType() == CoordinatorType.SHARE.id()
                 && !cluster.allows(Operation.CLUSTER_ACTION, Resource.CLUSTER);

@@ -12,7 +12,6 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.reply.Reply;
-import io.ottla.limits.Capability;
 import io.ottla.limits.ContractSettings;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.OwnField;
@@ -172,7 +171,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
             TransactionCheck check =
                     startsTransactional(batches) ? check(context.version(), request, target, batches) : null;
             Map<String, String> settings = image.config(ConfigResource.topic(target.topic()));
-            boolean bound = ContractSettings.isOn(settings) && image.allows(Capability.CONTRACTS);
+            boolean bound = ContractSettings.isOn(settings);
             if ((!bound && !contracts.holds(context.connection(), target.topic()))
                     || hasDeadLetters(context, request)) {
                 handle.get().tell(command(request, target, batches, check, null));

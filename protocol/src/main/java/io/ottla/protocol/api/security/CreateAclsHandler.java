@@ -1,13 +1,8 @@
 package io.ottla.protocol.api.security;
 
 import io.ottla.actors.access.Access;
-import io.ottla.actors.access.Authorizers;
-import io.ottla.actors.access.Caller;
-import io.ottla.actors.controller.state.ClusterLevel;
-import io.ottla.actors.metadata.security.Acl;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.reply.Reply;
-import io.ottla.limits.Capability;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
@@ -23,7 +18,6 @@ import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
 import org.apache.kafka.common.message.CreateAclsResponseData;
 import org.apache.kafka.common.message.CreateAclsResponseData.AclCreationResult;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
 /** CreateAcls (KIP-140). Creating an ACL that exists succeeds and changes nothing. */
@@ -56,19 +50,9 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, Creat
         return SecurityRequests.commitEach(
                         broker,
                         denialsFirst,
-                        creation -> List.of(new SecurityEvent.AclCreated(enforceable(AclRequests.acl(creation)))),
+                        creation -> List.of(new SecurityEvent.AclCreated(AclRequests.acl(creation))),
                         false)
                 .thenApply(results -> response(request, results));
-    }
-
-    /** Older nodes would store the ACL of a group and ignore it, also a DENY. */
-    private Acl enforceable(Acl acl) {
-        if (acl.principal().startsWith(Caller.GROUP_PREFIX)
-                && Authorizers.hasGroups(broker.settings().get())
-                && !broker.metadata().image().allows(Capability.TOKEN_GROUPS)) {
-            throw Errors.UNSUPPORTED_VERSION.exception(ClusterLevel.TOO_LOW_FOR_GROUPS);
-        }
-        return acl;
     }
 
     private static CreateAclsResponseData response(

@@ -90,9 +90,6 @@ record LeaseExchange(ClusterView cluster, String principal, ShareAcknowledgeRequ
             reply.complete(new ShareDelivery.Leased(refused.error(), List.of()));
         } else if (calls.contains(Optional.<LeaseCall>empty())) {
             reply.complete(new ShareDelivery.Leased(Errors.INVALID_REQUEST, List.of()));
-        } else if (!shares.storesLeases()) {
-            // This node may not have heard of the new level yet.
-            reply.complete(new ShareDelivery.Leased(Errors.COORDINATOR_NOT_AVAILABLE, List.of()));
         } else {
             shares.lease(
                     principal,

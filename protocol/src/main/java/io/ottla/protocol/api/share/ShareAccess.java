@@ -5,7 +5,6 @@ import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.coordinators.group.GroupCoordinators;
 import io.ottla.coordinators.group.state.consumer.GroupError;
-import io.ottla.limits.Capability;
 import io.ottla.protocol.api.ClusterView;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
@@ -24,10 +23,8 @@ final class ShareAccess {
     /** Why an administrator may not do this with the group. */
     static Optional<GroupError> refusal(ClusterView cluster, Operation operation, String group) {
         if (Feature.SHARE_VERSION.level(cluster.image()) == 0) {
-            String needed = Feature.SHARE_VERSION.isOffered(cluster.image())
-                    ? "share.version=1 or higher"
-                    : "level " + Capability.SHARE_GROUPS.level() + " of ottla.version";
-            return Optional.of(GroupError.of(Errors.UNSUPPORTED_VERSION, "Share groups need " + needed + "."));
+            return Optional.of(
+                    GroupError.of(Errors.UNSUPPORTED_VERSION, "Share groups need share.version=1 or higher."));
         }
         if (!cluster.allows(operation, Resource.group(group))) {
             return Optional.of(new GroupError(Errors.GROUP_AUTHORIZATION_FAILED, Optional.empty()));

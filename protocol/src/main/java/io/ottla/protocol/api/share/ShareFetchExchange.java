@@ -91,7 +91,7 @@ final class ShareFetchExchange {
         this.request = request;
         this.reply = reply;
         this.wishes = OwnField.of(request, 1).map(ByteBuffer::get);
-        this.forLeases = wishes(WANTS_LEASES) && session.rules().storesLeases();
+        this.forLeases = wishes(WANTS_LEASES);
     }
 
     private boolean wishes(int bit) {

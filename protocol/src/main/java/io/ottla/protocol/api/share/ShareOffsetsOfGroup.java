@@ -71,7 +71,7 @@ final class ShareOffsetsOfGroup {
             refuse(refusal.get());
             return;
         }
-        added = broker.shares().storesLeases() ? description.added() : PartitionSet.EMPTY;
+        added = description.added();
         PartitionSet all = description.initialized().plus(added);
         for (Uuid id : all.topics()) {
             cluster.image()
@@ -143,7 +143,7 @@ final class ShareOffsetsOfGroup {
         return states;
     }
 
-    /** From level 4 the leader counts, because it knows what retention has removed. */
+    /** The leader counts, because it knows what retention has removed. */
     private CompletableFuture<?> addFigures(Wanted one) {
         boolean isAdded = added.contains(one.id().topicId(), one.id().partition());
         if (isAdded) {

@@ -2,7 +2,6 @@ package io.ottla.protocol.api.share;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
@@ -88,11 +87,7 @@ record ShareStateHandler<Q extends ApiMessage, S extends ApiMessage>(
         }
     }
 
-    /** A node whose metadata lags may not know yet that the level was raised, so the caller must try again. */
-    private Errors refusal(StateRequest request) {
-        if (!Feature.SHARE_VERSION.isOffered(broker.metadata().image())) {
-            return Errors.COORDINATOR_NOT_AVAILABLE;
-        }
+    private static Errors refusal(StateRequest request) {
         boolean storable = !(request instanceof StateRequest.Write write)
                 || write.state().batches().stream().allMatch(StateBatch::isStorable);
         return storable && ShareAccess.isGroupId(request.id().group()) ? Errors.NONE : Errors.INVALID_REQUEST;

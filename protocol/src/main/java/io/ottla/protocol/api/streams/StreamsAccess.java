@@ -6,7 +6,6 @@ import io.ottla.actors.metadata.Feature;
 import io.ottla.coordinators.group.state.consumer.GroupError;
 import io.ottla.coordinators.group.state.streams.StreamsStatus;
 import io.ottla.coordinators.group.state.streams.Topology;
-import io.ottla.limits.Capability;
 import io.ottla.protocol.api.ClusterView;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +22,7 @@ final class StreamsAccess {
     /** Why the caller may not do this with the group. */
     static Optional<GroupError> refusal(ClusterView cluster, Operation operation, String group) {
         if (Feature.STREAMS_VERSION.level(cluster.image()) == 0) {
-            String needed = Feature.STREAMS_VERSION.isOffered(cluster.image())
-                    ? "streams.version=1"
-                    : "level " + Capability.STREAMS_GROUPS.level() + " of ottla.version";
-            return Optional.of(GroupError.of(Errors.UNSUPPORTED_VERSION, "Streams groups need " + needed + "."));
+            return Optional.of(GroupError.of(Errors.UNSUPPORTED_VERSION, "Streams groups need streams.version=1."));
         }
         if (!cluster.broker()
                 .settings()

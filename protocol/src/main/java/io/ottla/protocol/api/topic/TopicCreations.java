@@ -6,7 +6,6 @@ import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.state.ControllerDefaults;
-import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.ContractRules;
 import io.ottla.protocol.api.Repeated;
@@ -172,7 +171,6 @@ public final class TopicCreations {
         Optional<String> wrong = TopicSettings.findFault(configs)
                 .or(() -> TierSettings.findFault(
                         Map.of(), configs, cluster.broker().settings().get()))
-                .or(() -> TierSwitch.findLevelFault(cluster.image(), configs))
                 .or(() -> ContractRules.findFault(cluster.image(), wanted.name(), configs));
         if (wrong.isPresent()) {
             refuse(wanted.name(), Errors.INVALID_CONFIG, wrong.get());

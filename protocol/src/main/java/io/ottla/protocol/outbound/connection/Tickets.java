@@ -27,7 +27,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  * </pre>
  *
  * If the issuer has an {@link IncarnationKey}, only its signature counts. The HMAC under the {@link NodeSecret} counts for
- * issuers without one, and at nodes of earlier releases, which skip the two fields before it. They refuse a ticket with groups.
+ * issuers without one.
  */
 public final class Tickets {
     /** The SASL user name that goes with every ticket. */

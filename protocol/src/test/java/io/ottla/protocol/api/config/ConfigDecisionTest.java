@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.config.alter.AlterationResult;
-import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -14,27 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 class ConfigDecisionTest {
     private static final BrokerSettings BROKER =
             BrokerSettings.of(Map.of(TierSettings.SYSTEM_ENABLE, "true", TierSettings.URL, "file:///store"));
 
-    private static final ConfigAsked TIER = new ConfigAsked(
-            ConfigResource.Type.TOPIC.id(),
-            "orders",
-            List.of(new ConfigAsked.Change(TierSettings.ENABLE, AlterConfigOp.OpType.SET.id(), "true")));
-
-    private static MetadataImage atLevel(int level) {
-        return MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.FeatureChanged("ottla.version", level));
-    }
-
     @Test
     void aValueThatThisBrokerBelievesToBeSetStillGoesToTheController() {
         String throttle = "ottla.move.bytes.per.second";
         MetadataImage image = MetadataReplay.replay(
-                atLevel(3),
+                MetadataImage.EMPTY,
                 new MetadataEvent.ConfigChanged(
                         ConfigNames.stored(new ConfigResource(ConfigResource.Type.BROKER, "")),
                         throttle,
@@ -49,14 +38,5 @@ class ConfigDecisionTest {
         assertThat(ConfigDecision.replace(
                         new ConfigAsked(ConfigResource.Type.BROKER.id(), "", List.of(again)), image, BROKER))
                 .isEqualTo(new AlterationResult.Accepted(Map.of(throttle, Optional.of("1024"))));
-    }
-
-    @Test
-    void belowLevel3TheBrokerRefusesTieringBecauseAnOlderControllerWouldNot() {
-        AlterationResult refused = new AlterationResult.Refused(Errors.INVALID_CONFIG, TierSwitch.LEVEL_TOO_LOW);
-
-        assertThat(ConfigDecision.change(TIER, atLevel(2), BROKER)).isEqualTo(refused);
-        assertThat(ConfigDecision.replace(TIER, atLevel(2), BROKER)).isEqualTo(refused);
-        assertThat(ConfigDecision.change(TIER, atLevel(3), BROKER)).isInstanceOf(AlterationResult.Accepted.class);
     }
 }

@@ -48,7 +48,7 @@ class LinkRequestsTest {
 
     @BeforeEach
     void raiseLevel() {
-        node.publish(new MetadataEvent.ClusterLevelRaised(2));
+        node.publish(new MetadataEvent.ClusterLevelRaised(5));
         node.publish(NodeSecret.atElection(node.image(), false, new Random(1)).get(0));
     }
 

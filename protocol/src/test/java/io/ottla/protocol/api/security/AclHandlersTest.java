@@ -65,7 +65,7 @@ class AclHandlersTest {
         int acls = 100;
         node.with("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer")
                 .with("super.users", "User:ANONYMOUS");
-        node.publish(new MetadataEvent.ClusterLevelRaised(2));
+        node.publish(new MetadataEvent.ClusterLevelRaised(5));
         Sizes.ofLimit("api.security.DeleteAclsHandler", "MAX_MATCHES", (matches, within) -> {
             for (int user = 0; user < acls; user++) {
                 allowReading("User:" + user);
@@ -88,18 +88,6 @@ class AclHandlersTest {
                     .isEqualTo(within ? matches : 0);
             assertThat(node.image().security().acls().stream()).hasSize(within ? 0 : acls);
         });
-    }
-
-    @Test
-    void createsNoAclOfAGroupWhileOlderNodesWouldIgnoreIt() {
-        node.with("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer")
-                .with("super.users", "User:ANONYMOUS");
-        node.publish(new MetadataEvent.ClusterLevelRaised(3));
-        assertThat(denyAGroup()).as("without groups it is inert on all nodes").isEqualTo(Errors.NONE);
-        node.with("ottla.token.groups.claim", "groups");
-        assertThat(denyAGroup()).isEqualTo(Errors.UNSUPPORTED_VERSION);
-        node.publish(new MetadataEvent.ClusterLevelRaised(4));
-        assertThat(denyAGroup()).isEqualTo(Errors.NONE);
     }
 
     private Errors denyAGroup() {

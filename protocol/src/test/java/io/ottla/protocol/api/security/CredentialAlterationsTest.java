@@ -16,7 +16,7 @@ class CredentialAlterationsTest {
 
     @Test
     void storesASaltUpToTheLimit() throws Exception {
-        node.publish(new MetadataEvent.ClusterLevelRaised(2));
+        node.publish(new MetadataEvent.ClusterLevelRaised(5));
         Sizes.ofLimit("api.security.CredentialAlterations", "MAX_SALT_BYTES", (bytes, within) -> {
             var before = node.image().security();
             var request = new AlterUserScramCredentialsRequestData();

@@ -34,7 +34,7 @@ class DelegationTokenHandlersTest {
 
     @BeforeEach
     void start() {
-        node.publish(new MetadataEvent.ClusterLevelRaised(2));
+        node.publish(new MetadataEvent.ClusterLevelRaised(5));
         logIn("alice", false);
     }
 

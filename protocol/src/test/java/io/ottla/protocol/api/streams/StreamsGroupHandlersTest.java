@@ -37,7 +37,7 @@ class StreamsGroupHandlersTest {
     @BeforeEach
     void start() {
         node = new GroupNode(folder, Map.of("group.streams.initial.rebalance.delay.ms", "0"));
-        node.publish(new MetadataEvent.ClusterLevelRaised(3));
+        node.publish(new MetadataEvent.ClusterLevelRaised(5));
     }
 
     @AfterEach

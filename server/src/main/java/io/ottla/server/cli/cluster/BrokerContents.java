@@ -44,7 +44,7 @@ final class BrokerContents {
                                 + (replicas.count() > replicas.names().size() ? ", ..." : ""));
     }
 
-    /** Empty if the node that answers is of a release that does not count. */
+    /** Empty if the node that answers does not count, as Apache Kafka, or if the caller may not ask. */
     private Optional<ReplicaListing> counted() {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, ReplicaListing.RESOURCE + broker);
         try {
@@ -62,10 +62,9 @@ final class BrokerContents {
     private ReplicaListing listed() {
         List<String> visible = visibleReplicas();
         if (visible.isEmpty() && !Visibility.ofAllTopics(admin)) {
-            throw new CommandFailure(
-                    "broker " + broker + " may have replicas of topics that you may not describe, and nodes"
-                            + " before 0.3.0 do not count those; keep it running, and run this command as a user with DESCRIBE on"
-                            + " the cluster and on all topics");
+            throw new CommandFailure("broker " + broker + " may have replicas of topics that you may not describe;"
+                    + " keep it running, and run this command as a user with DESCRIBE on"
+                    + " the cluster and on all topics");
         }
         return ReplicaListing.of(visible.size(), visible);
     }

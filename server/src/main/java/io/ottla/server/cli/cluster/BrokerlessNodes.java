@@ -21,7 +21,7 @@ final class BrokerlessNodes {
 
     private BrokerlessNodes() {}
 
-    /** By id; none from Apache Kafka and earlier releases, or for a caller who may not see them. */
+    /** By id; none from Apache Kafka, or for a caller who may not see them. */
     static SortedMap<Integer, BrokerlessListing> of(Admin admin) {
         SortedMap<Integer, BrokerlessListing> nodes = new TreeMap<>();
         try {

@@ -111,8 +111,7 @@ final class ClusterBalanceCommand implements Callable<Integer> {
                     off);
         } catch (InvalidTopicException | UnknownTopicOrPartitionException | TopicAuthorizationException unknown) {
             throw new CommandFailure(
-                    "a node has no balancer: upgrade all nodes first, or check that --bootstrap names an Ottla cluster",
-                    unknown);
+                    "this cluster has no balancer: check that --bootstrap names an Ottla cluster", unknown);
         }
         return 0;
     }

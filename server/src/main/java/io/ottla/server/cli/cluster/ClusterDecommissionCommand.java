@@ -185,7 +185,7 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
         }
     }
 
-    /** Empty while there is no controller, and from one that is too old to tell. */
+    /** Empty while there is no controller. */
     private Optional<Decommission> state(Admin admin) {
         try {
             return new ClusterBalance(admin)

@@ -85,7 +85,7 @@ final class ClusterLevelCommand implements Callable<Integer> {
         SupportedVersionRange supported = features.supportedFeatures().get(FEATURE);
         if (supported == null) {
             throw new CommandFailure("the broker that answered does not know " + FEATURE
-                    + ": upgrade all nodes first, or check that --bootstrap names an Ottla cluster");
+                    + ": check that --bootstrap names an Ottla cluster");
         }
         FinalizedVersionRange finalized = features.finalizedFeatures().get(FEATURE);
         return new Level(

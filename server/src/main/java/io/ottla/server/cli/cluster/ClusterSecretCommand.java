@@ -67,9 +67,7 @@ final class ClusterSecretCommand implements Callable<Integer> {
             output.print(console.out(), state, out -> out.println(replace ? "Replaced the cluster's secret." : state));
         } catch (InvalidTopicException | UnknownTopicOrPartitionException | TopicAuthorizationException unknown) {
             throw new CommandFailure(
-                    "a node cannot replace the secret: upgrade all nodes first, or check that --bootstrap names an"
-                            + " Ottla cluster",
-                    unknown);
+                    "this cluster has no such secret: check that --bootstrap names an Ottla cluster", unknown);
         }
         return 0;
     }

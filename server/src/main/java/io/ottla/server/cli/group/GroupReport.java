@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deadLetters null unless it is a share group that names a dead-letter topic
  * @param ownDeadLetters the topics that the nodes have created for a share group's dead letters
- * @param jobs of a share group's topics whose leaders have all told, from level 4
+ * @param jobs of a share group's topics whose leaders have all told
  */
 record GroupReport(
         String group,

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param group whose
  * @param offsets of each partition that was moved
  * @param shareGroup true for a share group; otherwise absent
- * @param clusterId absent in the files of 0.2.0, which have no new offsets either
- * @param topicIds by the topics' names; absent in the files of 0.2.0
+ * @param clusterId absent if the user has removed it, to apply the file to another cluster
+ * @param topicIds by the topics' names
  */
 record UndoFile(
         String group,

@@ -18,9 +18,6 @@ public final class TierTables {
     private TierTables() {}
 
     static void status(PrintStream out, TierStatus status) {
-        if (status.problem() != null) {
-            out.println(status.problem());
-        }
         if (!status.brokers().isEmpty()) {
             Table brokers = new Table("BROKER", "STORE", "PROBLEM");
             status.brokers()

@@ -86,10 +86,6 @@ public record Answer(
                 Boolean.parseBoolean(next.get()),
                 next.get(),
                 next.get(),
-                time(next.get()));
-    }
-
-    private static long time(String field) {
-        return field.isEmpty() ? NEVER : Long.parseLong(field);
+                Long.parseLong(next.get()));
     }
 }

@@ -26,7 +26,7 @@ final class GroupText {
         return ByteBuffer.wrap((VERSION + "\n" + String.join("\n", fields)).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Gives the fields one after the other. Those that an earlier release does not send are empty. */
+    /** Gives the fields one after the other. A missing one ends the rebalance. */
     static Supplier<String> read(ByteBuffer bytes) {
         Iterator<String> lines = List.of(StandardCharsets.UTF_8
                         .decode(bytes.duplicate())
@@ -34,10 +34,19 @@ final class GroupText {
                         .split("\n", -1))
                 .iterator();
         if (!lines.next().equals(VERSION)) {
-            throw new TaskAssignmentException(
-                    "Another instance uses an unknown assignment format; run the same release everywhere");
+            throw unknownFormat();
         }
-        return () -> lines.hasNext() ? lines.next() : "";
+        return () -> {
+            if (!lines.hasNext()) {
+                throw unknownFormat();
+            }
+            return lines.next();
+        };
+    }
+
+    private static TaskAssignmentException unknownFormat() {
+        return new TaskAssignmentException(
+                "Another instance runs a release of Ottla that this one cannot share a group with; stop all instances, then start them with one release");
     }
 
     static String words(Collection<?> items) {

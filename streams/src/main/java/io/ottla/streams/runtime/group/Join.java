@@ -1,7 +1,6 @@
 package io.ottla.streams.runtime.group;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -29,8 +28,6 @@ record Join(
         Standing standing) {
     /** What the member has learnt about its version. A later one counts for more. */
     enum Standing {
-        /** Releases up to 0.3.0 do not tell. */
-        UNKNOWN,
         /** The topics of the version have not been checked. */
         NEW,
         /** The topics exist and fit. */
@@ -73,13 +70,6 @@ record Join(
                 next.get(),
                 next.get(),
                 GroupText.pairs(next.get(), GroupText::unescape, GroupText::unescape),
-                standing(next.get()));
-    }
-
-    private static Standing standing(String field) {
-        return Arrays.stream(Standing.values())
-                .filter(each -> each.name().equals(field))
-                .findAny()
-                .orElse(Standing.UNKNOWN);
+                Standing.valueOf(next.get()));
     }
 }

@@ -26,13 +26,7 @@ record Version(Inputs inputs, Join.Standing standing, Set<String> processes, Set
     }
 
     private static Version of(Join join, Subscription subscription) {
-        boolean provenByTasks = join.standing() == Join.Standing.UNKNOWN
-                && !subscription.ownedPartitions().isEmpty();
-        return new Version(
-                join.inputs(),
-                provenByTasks ? Join.Standing.RUNS : join.standing(),
-                Set.of(join.process()),
-                Set.copyOf(subscription.topics()));
+        return new Version(join.inputs(), join.standing(), Set.of(join.process()), Set.copyOf(subscription.topics()));
     }
 
     private Version plus(Version other) {

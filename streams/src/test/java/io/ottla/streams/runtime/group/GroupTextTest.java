@@ -1,6 +1,7 @@
 package io.ottla.streams.runtime.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -9,38 +10,36 @@ import java.util.stream.Stream;
 import org.apache.kafka.streams.processor.TaskId;
 import org.junit.jupiter.api.Test;
 
-/** The first nine lines of a join and the first eleven of an answer are all that release 0.1.0 writes and reads. */
+/** The texts are those that release 0.4.0 writes and reads. */
 class GroupTextTest {
-    private static final String OLD_JOIN = "1\np\nhost:1\n0:[a, b] 1:[]c.*\nfalse\n1_0\n0_1=7\nprint\nlife";
-    private static final String OLD_ANSWER = "1\nNONE\n\n0_1\n1_0\n\na=2\nhost:1=0_1\nhost:1=1_0\ntrue\nprint";
+    private static final String JOIN =
+            "1\np\nhost:1\n0:[a, b] 1:[]c.*\nfalse\n1_0\n0_1=7\nprint\nlife\nzone=eu+west%3D1%0A\nCHECKED";
+    private static final String ANSWER =
+            "1\nNONE\n\n0_1\n1_0\n\na=2\nhost:1=0_1\nhost:1=1_0\ntrue\nprint\n\n" + Answer.NEVER;
 
     @Test
-    void aJoinOfTheFirstReleaseIsReadAndOnlyExtended() {
-        Join old = Join.decode(bytes(OLD_JOIN));
-        assertThat(old.offsets()).isEqualTo(Map.of(new TaskId(0, 1), 7L));
-        assertThat(old.tags()).isEmpty();
-        assertThat(old.standing()).isEqualTo(Join.Standing.UNKNOWN);
-        Join tagged = new Join(
-                "p",
-                "host:1",
-                old.inputs(),
-                false,
-                old.standby(),
-                old.offsets(),
-                "print",
-                "life",
-                Map.of("zone", "eu west=1\n"),
-                Join.Standing.CHECKED);
-        assertThat(text(tagged.encode())).isEqualTo(OLD_JOIN + "\nzone=eu+west%3D1%0A\nCHECKED");
-        assertThat(Join.decode(tagged.encode())).isEqualTo(tagged);
+    void aJoinKeepsItsText() {
+        Join join = Join.decode(bytes(JOIN));
+
+        assertThat(join.offsets()).isEqualTo(Map.of(new TaskId(0, 1), 7L));
+        assertThat(join.tags()).isEqualTo(Map.of("zone", "eu west=1\n"));
+        assertThat(join.standing()).isEqualTo(Join.Standing.CHECKED);
+        assertThat(text(join.encode())).isEqualTo(JOIN);
     }
 
     @Test
-    void anAnswerOfTheFirstReleaseIsReadAndOnlyExtended() {
-        Answer old = Answer.decode(bytes(OLD_ANSWER));
-        assertThat(old.share().active()).containsExactly(new TaskId(0, 1));
-        assertThat(old.followUpMs()).isEqualTo(Answer.NEVER);
-        assertThat(text(old.encode())).isEqualTo(OLD_ANSWER + "\n\n" + Answer.NEVER);
+    void aJoinOfAnOlderReleaseIsRefusedWithTheRemedy() {
+        assertThatThrownBy(() -> Join.decode(bytes(JOIN.replace("\nCHECKED", ""))))
+                .hasMessageContaining("stop all instances");
+    }
+
+    @Test
+    void anAnswerKeepsItsText() {
+        Answer answer = Answer.decode(bytes(ANSWER));
+
+        assertThat(answer.share().active()).containsExactly(new TaskId(0, 1));
+        assertThat(answer.followUpMs()).isEqualTo(Answer.NEVER);
+        assertThat(text(answer.encode())).isEqualTo(ANSWER);
     }
 
     @Test

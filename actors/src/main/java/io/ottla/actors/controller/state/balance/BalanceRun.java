@@ -5,7 +5,6 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.balance.BalanceMode;
 import io.ottla.balance.BalanceOrder;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +25,6 @@ import java.util.stream.Stream;
 public record BalanceRun(boolean executing, Set<Goal> started, Set<DirectoryName> draining, long orderedAt) {
     /** The config resource that stores the run. Clients describe it to read the plan, and alter it to give orders. */
     public static final ConfigResource PLACE = ConfigResource.topic(BalanceOrder.RESOURCE);
-
-    /** The message for a cluster whose level allows plans but no moves. It names the remedy. */
-    public static final String LEVEL_TOO_LOW = "moves need level " + Capability.BALANCER.level()
-            + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'";
 
     private static final String EXECUTE = "execute";
     private static final String DRAIN = "drain";
@@ -65,7 +60,7 @@ public record BalanceRun(boolean executing, Set<Goal> started, Set<DirectoryName
     }
 
     /**
-     * The event that makes {@code auto} the default mode of a cluster that begins at level 3 or higher. Such a cluster has pinned every
+     * The event that makes {@code auto} the default mode of a new cluster. Such a cluster has pinned every
      * manual placement, so the balancer may move all other partitions.
      */
     public static MetadataEvent ofNewCluster() {

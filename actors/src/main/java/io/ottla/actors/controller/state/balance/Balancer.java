@@ -61,14 +61,8 @@ public final class Balancer {
      * @param image the metadata when the reports were asked for
      * @param reports the brokers' reports. One from an earlier process, or measured before the broker had this image, is ignored
      *     (safety rule B2)
-     * @param older the brokers whose version sends no reports
      */
-    public Round round(
-            MetadataImage image,
-            Collection<LoadReport> reports,
-            Set<Integer> older,
-            BalanceSettings settings,
-            long nowMs) {
+    public Round round(MetadataImage image, Collection<LoadReport> reports, BalanceSettings settings, long nowMs) {
         Map<Integer, LoadReport> current = new HashMap<>();
         for (LoadReport report : reports) {
             BrokerImage broker = image.brokers().get(report.brokerId());
@@ -78,8 +72,8 @@ public final class Balancer {
                 current.put(report.brokerId(), report);
             }
         }
-        ClusterModel.Silences silences = new ClusterModel.Silences(older, overdue(image, current.keySet(), nowMs));
-        RoundDraft draft = new RoundDraft(new ClusterModel(image, current, silences, settings), memory, nowMs);
+        Set<Integer> overdue = overdue(image, current.keySet(), nowMs);
+        RoundDraft draft = new RoundDraft(new ClusterModel(image, current, overdue, settings), memory, nowMs);
         wasHealing = draft.isHealing();
         return draft.decide();
     }

@@ -30,9 +30,6 @@ final class BrokerModel {
 
     boolean reported;
 
-    /** Whether its version sends no reports. */
-    boolean older;
-
     /** Whether its reports have been missing for longer than high load would explain. */
     boolean silentForLong;
 

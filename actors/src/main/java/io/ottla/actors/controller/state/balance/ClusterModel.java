@@ -40,19 +40,12 @@ final class ClusterModel {
     private final Map<Integer, BrokerModel> brokersById = new HashMap<>();
     private final Map<Uuid, List<PartitionModel>> byTopic = new HashMap<>();
 
-    /**
-     * The brokers whose reports are not waited for.
-     *
-     * @param older the brokers whose version sends no reports
-     * @param overdue the brokers whose reports have long been missing
-     */
-    record Silences(Set<Integer> older, Set<Integer> overdue) {}
-
-    /** Uses these reports as they are; the caller leaves out stale ones. */
-    ClusterModel(MetadataImage image, Map<Integer, LoadReport> reports, Silences silences, BalanceSettings settings) {
+    /** Uses these reports as they are; the caller leaves out stale ones. The reports of {@code overdue} brokers are not waited for. */
+    ClusterModel(
+            MetadataImage image, Map<Integer, LoadReport> reports, Set<Integer> overdue, BalanceSettings settings) {
         this.image = image;
         this.settings = settings;
-        addBrokers(reports, silences);
+        addBrokers(reports, overdue);
         image.topics().all().stream()
                 .sorted(Comparator.comparing(TopicImage::name))
                 .forEach(this::addTopic);
@@ -66,7 +59,7 @@ final class ClusterModel {
         partitions.forEach(one -> one.replicas.forEach(replica -> replica.broker.weight += one.weight()));
     }
 
-    private void addBrokers(Map<Integer, LoadReport> reports, Silences silences) {
+    private void addBrokers(Map<Integer, LoadReport> reports, Set<Integer> overdue) {
         Set<Integer> drained = DrainedBrokers.of(image);
         Set<Integer> vacated = VacatedBrokers.of(image);
         Set<DirectoryName> draining = BalanceRun.of(image).draining();
@@ -88,8 +81,7 @@ final class ClusterModel {
             broker.active = usable;
             broker.vacated = vacated.contains(one.id());
             broker.reported = report != null;
-            broker.older = report == null && silences.older().contains(one.id());
-            broker.silentForLong = silences.overdue().contains(one.id());
+            broker.silentForLong = overdue.contains(one.id());
             Optional<Cordon> cordon = Cordon.dynamic(image, one.id());
             for (DirectoryLoad load : report == null ? List.<DirectoryLoad>of() : report.directories()) {
                 boolean cordoned = cordon.map(set -> set.covers(load.path())).orElse(load.cordonedAtStart());
@@ -190,16 +182,11 @@ final class ClusterModel {
      */
     boolean tellsSizes(int id) {
         BrokerModel broker = brokersById.get(id);
-        return broker != null && (broker.reported || broker.older || broker.silentForLong);
+        return broker != null && (broker.reported || broker.silentForLong);
     }
 
     Optional<BrokerModel> broker(int id) {
         return Optional.ofNullable(brokersById.get(id));
-    }
-
-    /** Whether the dynamic setting cordons all directories of this broker. It needs no report, so it also works for an older broker. */
-    boolean isWhollyCordoned(int id) {
-        return Cordon.dynamic(image, id).filter(Cordon::coversAll).isPresent();
     }
 
     @Nullable

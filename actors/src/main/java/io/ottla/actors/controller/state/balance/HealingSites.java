@@ -78,9 +78,6 @@ final class HealingSites {
     }
 
     private boolean fits(PartitionModel partition, BrokerModel site, boolean urgent) {
-        if (site.older) {
-            return !cluster.isWhollyCordoned(site.id);
-        }
         // An empty replica takes no space, so it may go to a disk above the upper mark.
         boolean mayPassMark = urgent || partition.bytes == 0;
         DirectoryModel directory = site.roomiestForRepair(mayPassMark);

@@ -8,8 +8,6 @@ import java.util.Optional;
 public enum PauseReason {
     /** {@code ottla.balance.mode} is {@code off}. */
     OFF,
-    /** The cluster's level is too low to store the mover of a reassignment. */
-    LEVEL,
     /** A broker is fenced or shutting down. */
     BROKER_DOWN,
     /** Healing or a decommission is at work. */

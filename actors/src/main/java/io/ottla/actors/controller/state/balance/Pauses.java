@@ -4,7 +4,6 @@ import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.balance.BalanceMode;
 import io.ottla.balance.BalanceStatus.Pause;
-import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,13 +14,10 @@ import java.util.Set;
 final class Pauses {
     private Pauses() {}
 
-    /** The pause that holds back every move of balancing: the mode is off, or the cluster's level is too low. */
-    static Optional<Pause> ofAll(MetadataImage image, BalanceSettings settings) {
-        if (settings.mode() == BalanceMode.OFF) {
-            return Optional.of(PauseReason.OFF.because(BalanceMode.SETTING + " is off"));
-        }
-        return !image.allows(Capability.BALANCER)
-                ? Optional.of(PauseReason.LEVEL.because(BalanceRun.LEVEL_TOO_LOW))
+    /** The pause that holds back every move of balancing: the mode is off. */
+    static Optional<Pause> ofAll(BalanceSettings settings) {
+        return settings.mode() == BalanceMode.OFF
+                ? Optional.of(PauseReason.OFF.because(BalanceMode.SETTING + " is off"))
                 : Optional.empty();
     }
 
@@ -50,8 +46,8 @@ final class Pauses {
         }
         return silent.isEmpty()
                 ? Optional.empty()
-                : Optional.of(PauseReason.NO_REPORT.because("the brokers " + silent
-                        + " have not reported their disks; they may be busy, or run an older version"));
+                : Optional.of(PauseReason.NO_REPORT.because(
+                        "the brokers " + silent + " have not reported their disks; they may be busy"));
     }
 
     /** A partition that healing moves, or that has yet to leave a decommissioned broker. */

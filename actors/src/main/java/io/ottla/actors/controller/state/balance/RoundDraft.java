@@ -34,7 +34,7 @@ final class RoundDraft {
         this.nowMs = nowMs;
         settings = cluster.settings;
         run = BalanceRun.of(cluster.image);
-        stopped = Pauses.ofAll(cluster.image, settings);
+        stopped = Pauses.ofAll(settings);
         repairs = new HealingGoal(cluster, memory.absences);
         repairs.directories.forEach((broker, places) -> directories.put(broker, new ArrayList<>(places)));
         incomplete = Pauses.ofCluster(cluster, repairs);

@@ -2,7 +2,6 @@ package io.ottla.actors.controller.state.partition;
 
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.limits.Capability;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -18,11 +17,6 @@ public record BrokerStates(MetadataImage image) {
     /** Whether the broker is registered and unfenced. It may be in controlled shutdown, and still keep the roles that it has. */
     public boolean isUnfenced(int id) {
         return image.liveBroker(id).isPresent();
-    }
-
-    /** Whether the cluster's level guarantees that all nodes can read the metadata of this capability. */
-    public boolean read(Capability capability) {
-        return image.allows(capability);
     }
 
     /** Whether this broker epoch is that of the broker's registered process. The epoch -1 means unknown, and matches any (KIP-903). */

@@ -118,21 +118,21 @@ public final class PartitionDraft {
         return this;
     }
 
-    /** Sets the partition's own replication factor. If the cluster's level cannot store one, the caller changes the topic's instead. */
+    /** Sets the partition's own replication factor. */
     public PartitionDraft meantToHave(int replicasOfItsOwn) {
-        copies = brokers.read(Capability.REPLICA_DETAILS) ? replicasOfItsOwn : 0;
+        copies = replicasOfItsOwn;
         return this;
     }
 
-    /** Records the mover of the reassignment, if the cluster's level can store it. */
+    /** Records the mover of the reassignment. */
     public PartitionDraft movedBy(Mover who) {
-        mover = Optional.of(who).filter(_ -> brokers.read(Capability.BALANCER));
+        mover = Optional.of(who);
         return this;
     }
 
-    /** Pins the partition because an operator places it, or hands it back to the balancer. A cluster below level 3 stores no pin. */
+    /** Pins the partition because an operator places it, or hands it back to the balancer. */
     public PartitionDraft pinned(boolean byOperator) {
-        pinned = byOperator && brokers.read(Capability.BALANCER);
+        pinned = byOperator;
         return this;
     }
 
@@ -147,7 +147,7 @@ public final class PartitionDraft {
      * after a comparison of the logs (safety rule M13). A sole replica needs no such place.
      */
     public PartitionDraft crashedWithForcedLog(int id) {
-        if (replicas.size() == 1 || !brokers.read(Capability.DURABLE_ELIGIBILITY)) {
+        if (replicas.size() == 1 || !brokers.image().allows(Capability.DURABLE_ELIGIBILITY)) {
             return mayLackRecords(id);
         }
         crashed.add(id);
@@ -343,25 +343,7 @@ public final class PartitionDraft {
         } while (completeReassignment());
         emptied.removeAll(isr);
         emptied.retainAll(replicas);
-        if (!brokers.read(Capability.REPLICA_DETAILS)) {
-            rememberByOrder();
-        }
         return difference();
-    }
-
-    /**
-     * Moves the emptied replicas to the end of the replica list, so that an unclean election takes them last. This is for level 1, which
-     * cannot store {@link #emptied}. The order changes only when one more failure could lead to an unclean election, because it may also
-     * change the preferred leader.
-     */
-    private void rememberByOrder() {
-        if (isr.size() < 2 && !emptied.isEmpty()) {
-            List<Integer> order = new ArrayList<>(replicas);
-            order.removeAll(emptied);
-            replicas.stream().filter(emptied::contains).forEach(order::add);
-            replicas = List.copyOf(order);
-        }
-        emptied.clear();
     }
 
     private void elect() {
@@ -420,16 +402,13 @@ public final class PartitionDraft {
                 && (leaders.isEmpty() || leaders.get().contains(id));
     }
 
-    /**
-     * Whether this broker is the last known leader, has reported its log as failed, and has not reported a usable log since. Level 1 does
-     * not store the failure. There it is inferred: the broker is alive and the ELR is empty, yet the last election chose no leader.
-     */
+    /** Whether this broker is the last known leader, has reported its log as failed, and has not reported a usable log since. */
     private boolean isStillOffline(int id) {
         boolean wasLast = !before.hasLeader() && before.lastKnownLeader() == id;
-        boolean failed = brokers.read(Capability.REPLICA_DETAILS)
-                ? before.emptied().contains(id)
-                : before.elr().isEmpty();
-        return wasLast && failed && returned != id && !logs().logs().containsKey(id);
+        return wasLast
+                && before.emptied().contains(id)
+                && returned != id
+                && !logs().logs().containsKey(id);
     }
 
     /**

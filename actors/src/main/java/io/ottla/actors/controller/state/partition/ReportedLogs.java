@@ -6,7 +6,6 @@ import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
-import io.ottla.limits.Capability;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,9 +42,6 @@ public final class ReportedLogs {
 
     private final boolean asks;
     private final Map<TopicPlace, Reports> partitions = new HashMap<>();
-
-    /** The level that each registered process reads, where it has said so. */
-    private final Map<UUID, Integer> reads = new HashMap<>();
 
     private record Report(UUID incarnation, Optional<LogHistory> history) {}
 
@@ -124,11 +120,6 @@ public final class ReportedLogs {
         return !partition.hasLeader() && partition.replicas().size() > 1;
     }
 
-    /** Records the highest level of {@code ottla.version} that a process can read. */
-    public void reads(UUID incarnation, int level) {
-        reads.put(incarnation, level);
-    }
-
     /** Notes the reports that are current, and returns their partitions. */
     public Set<TopicPlace> add(MetadataImage image, LogsReported reported) {
         Set<TopicPlace> places = new HashSet<>();
@@ -169,10 +160,6 @@ public final class ReportedLogs {
      * @param acceptsLoss whether the topic with this id allows unclean elections
      */
     public void tend(MetadataImage image, Controller.Tend tend, long waitMs, Predicate<Uuid> acceptsLoss) {
-        reads.putAll(tend.reads());
-        Set<UUID> registered = new HashSet<>();
-        image.brokers().values().forEach(broker -> registered.add(broker.incarnation()));
-        reads.keySet().retainAll(registered);
         partitions.entrySet().removeIf(each -> {
             Reports reports = each.getValue();
             Optional<PartitionImage> partition = leaderless(image, each.getKey(), reports.leaderEpoch);
@@ -189,21 +176,6 @@ public final class ReportedLogs {
             });
             return partition.isEmpty();
         });
-    }
-
-    /**
-     * Whether elections wait for reports. They do not while a process of an older version is registered. Such a process cannot report. As
-     * controller, it would also mistake a last known leader that waits for reports for one whose log has failed. At level 1 every
-     * controller would make that mistake, so there the version of each unfenced process must be known.
-     */
-    public boolean areAwaited(BrokerStates brokers) {
-        return brokers.read(Capability.LOG_REPORTS)
-                || brokers.image().brokers().values().stream().allMatch(broker -> {
-                    Integer level = reads.get(broker.incarnation());
-                    return level == null
-                            ? broker.fenced() || brokers.read(Capability.REPLICA_DETAILS)
-                            : Capability.LOG_REPORTS.isAllowedAt(level);
-                });
     }
 
     /**
@@ -235,7 +207,7 @@ public final class ReportedLogs {
                 awaited.add(id);
             }
         }
-        boolean waits = asks && partition.replicas().size() > 1 && areAwaited(brokers);
+        boolean waits = asks && partition.replicas().size() > 1;
         return new LogComparison(
                 logs, offline, waits ? awaited : Set.of(), complete, partition.departed(), partition.uncleanEpoch());
     }

@@ -7,7 +7,6 @@ import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.balance.BalanceOrder;
-import io.ottla.limits.Capability;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,7 +41,7 @@ public final class VacatedBrokers {
     public static List<MetadataEvent> add(MetadataImage image, Collection<Integer> brokers) {
         Set<Integer> all = of(image);
         all.addAll(brokers);
-        return image.allows(Capability.BALANCER) ? store(image, all) : List.of();
+        return store(image, all);
     }
 
     /** The events that hand all brokers back to the balancer. */
