@@ -3,6 +3,7 @@ package io.ottla.protocol.api.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.protocol.api.ContractSchemas;
 import io.ottla.protocol.api.TestBroker;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,8 @@ class AlterConfigsHandlerTest {
     }
 
     private AlterConfigsResourceResponse ask(int version, AlterConfigsRequestData request) {
-        ConfigChanges changes = new ConfigChanges(node.broker(), LogLevels.NONE, listener -> Optional.empty());
+        ConfigChanges changes =
+                new ConfigChanges(node.broker(), LogLevels.NONE, listener -> Optional.empty(), ContractSchemas.NONE);
         List<AlterConfigsResourceResponse> results =
                 node.ask(new AlterConfigsHandler(changes), version, request).responses();
         assertThat(results).hasSize(1);

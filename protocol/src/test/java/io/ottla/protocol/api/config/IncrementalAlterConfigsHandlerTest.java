@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
+import io.ottla.protocol.api.ContractSchemas;
 import io.ottla.protocol.api.TestBroker;
 import java.util.Arrays;
 import java.util.List;
@@ -199,7 +200,8 @@ class IncrementalAlterConfigsHandlerTest {
     }
 
     private IncrementalAlterConfigsResponseData ask(int version, IncrementalAlterConfigsRequestData request) {
-        ConfigChanges changes = new ConfigChanges(node.broker(), levels, listener -> Optional.empty());
+        ConfigChanges changes =
+                new ConfigChanges(node.broker(), levels, listener -> Optional.empty(), ContractSchemas.NONE);
         return node.ask(new IncrementalAlterConfigsHandler(changes), version, request);
     }
 

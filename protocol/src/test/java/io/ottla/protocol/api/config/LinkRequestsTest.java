@@ -13,6 +13,7 @@ import io.ottla.actors.metadata.MetadataImageCodec;
 import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.mirror.LinkSecrets;
+import io.ottla.protocol.api.ContractSchemas;
 import io.ottla.protocol.api.Handlers;
 import io.ottla.protocol.api.IdleConnection;
 import io.ottla.protocol.api.RequestContext;
@@ -155,7 +156,7 @@ class LinkRequestsTest {
     private ConfigOutcome change(String path, Map<String, String> values) {
         List<ConfigAsked.Change> changes = new ArrayList<>();
         values.forEach((name, value) -> changes.add(new ConfigAsked.Change(name, (byte) 0, value)));
-        return new ConfigChanges(node.broker(), LogLevels.NONE, listener -> Optional.empty())
+        return new ConfigChanges(node.broker(), LogLevels.NONE, listener -> Optional.empty(), ContractSchemas.NONE)
                 .change(
                         new Access(node.broker().authorizer(), node.caller, "test"),
                         List.of(new ConfigAsked(TOPIC, path, changes)),

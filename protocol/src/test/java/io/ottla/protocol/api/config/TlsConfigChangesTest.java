@@ -6,6 +6,7 @@ import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Authorizer;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.protocol.api.ContractSchemas;
 import io.ottla.protocol.api.TestBroker;
 import io.ottla.protocol.listener.ListenerSecurity;
 import io.ottla.protocol.tls.ServerTls;
@@ -43,7 +44,8 @@ class TlsConfigChangesTest {
                 node.broker(),
                 LogLevels.NONE,
                 listener -> Optional.of(
-                        new ListenerSecurity(BrokerSettings.defaults(), Optional.of(running), Optional.empty())));
+                        new ListenerSecurity(BrokerSettings.defaults(), Optional.of(running), Optional.empty())),
+                ContractSchemas.NONE);
         Access access = new Access(Authorizer.ALLOW_ALL, node.caller, "test");
 
         var outcomes = removedByAlterConfigs

@@ -8,6 +8,7 @@ import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ClusterView;
+import io.ottla.protocol.api.ContractSchemas;
 import io.ottla.protocol.api.TestBroker;
 import java.util.Arrays;
 import java.util.List;
@@ -183,7 +184,7 @@ class CreateTopicsHandlerTest {
         TestBroker deaf = TestBroker.withoutController();
 
         CreateTopicsResponseData answer = deaf.ask(
-                new CreateTopicsHandler(deaf.broker()),
+                new CreateTopicsHandler(deaf.broker(), ContractSchemas.NONE),
                 7,
                 request(topic("orders", 1, 1)).setTimeoutMs(1));
 
@@ -236,7 +237,7 @@ class CreateTopicsHandlerTest {
     }
 
     private CreateTopicsResponseData ask(int version, CreateTopicsRequestData request) {
-        return node.ask(new CreateTopicsHandler(node.broker()), version, request);
+        return node.ask(new CreateTopicsHandler(node.broker(), ContractSchemas.NONE), version, request);
     }
 
     private static CreateTopicsRequestData request(CreatableTopic... topics) {
