@@ -107,11 +107,6 @@ public final class OttlaProcess implements AutoCloseable {
         return 1024 * status("VmRSS:");
     }
 
-    /** How many threads it has. */
-    public long threads() {
-        return status("Threads:");
-    }
-
     private long status(String figure) {
         return Folders.read(Path.of("/proc/" + pid() + "/status"))
                 .lines()

@@ -1,5 +1,7 @@
 package io.ottla.multinode.soak;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.multinode.harness.Folders;
 import io.ottla.multinode.harness.Jcmd;
 import io.ottla.multinode.harness.OttlaProcess;
@@ -10,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** One sample of what the nodes and the store hold. */
 final class Footprint {
     private static final long KIB = 1 << 10;
     private static final long MIB = 1 << 20;
+    private static final long FLUSH_THREADS = 64;
     private static final Pattern OBJECTS = Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +(\\S+)");
     private static final Pattern LIVE_BYTES = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
     private static final Pattern DIRECT_BYTES =
@@ -37,7 +41,7 @@ final class Footprint {
         String histogram = Jcmd.run(node.pid(), "GC.class_histogram").out();
         figures.put(new Figure(name + " heap", 2, MIB), find(LIVE_BYTES, histogram));
         figures.put(new Figure(name + " direct memory", 5, 4 * MIB), find(DIRECT_BYTES, metrics));
-        figures.put(new Figure(name + " threads", 0, 10), node.threads());
+        addThreads(name, node);
         figures.put(new Figure(name + " open files", 0, 30), node.openFiles());
         figures.put(new Figure(name + " metric series", 0, 30), metrics.lines().count());
         OBJECTS.matcher(histogram)
@@ -54,6 +58,18 @@ final class Footprint {
                         new Figure(name + " bytes of " + owner(node.data().relativize(file)), 20, 64 * KIB),
                         bytesOf(file),
                         Long::sum));
+    }
+
+    /** The pool for fsyncs ends idle threads, so its size follows the load. It must keep its bound, and the other threads must not grow. */
+    private void addThreads(String name, OttlaProcess node) {
+        Map<Boolean, Long> byFlush = Jcmd.run(node.pid(), "Thread.print")
+                .out()
+                .lines()
+                .filter(line -> line.startsWith("\""))
+                .collect(Collectors.partitioningBy(line -> line.startsWith("\"ottla-flush-"), Collectors.counting()));
+        assertThat(byFlush.get(true)).as(name + " threads for fsyncs").isLessThanOrEqualTo(FLUSH_THREADS);
+        assertThat(byFlush.get(false)).as(name + " other threads").isPositive();
+        figures.put(new Figure(name + " threads", 0, 10), byFlush.get(false));
     }
 
     void addStore(Path store) {
