@@ -139,6 +139,17 @@ public record KeptCopies(Optional<String> topic, Optional<String> copy) {
         for (StatePart.Group group : last.groupsIn(name)) {
             topics.group(group, (same, offset) -> Optional.of(offset)).ifPresent(groups::add);
         }
+        // Members that wait for the topic would begin where auto.offset.reset says, by default at its end.
+        if (name.equals(kept.name()) && !acceptsLoss && topics.refusesMembers(groups)) {
+            return Optional.empty();
+        }
+        for (String busy : topics.withMembers(groups)) {
+            job.skip(
+                    "group",
+                    busy,
+                    "it has members, so it gets no offsets; for those, stop them and run the command again");
+            groups.removeIf(group -> group.saved().name().equals(busy));
+        }
         Map<Integer, TierPointer> pointers = tombstone(tiers, kept.folderId()).pointers();
         List<Long> onceEnded = IntStream.range(
                         0,

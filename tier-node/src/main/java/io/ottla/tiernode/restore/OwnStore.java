@@ -1,7 +1,5 @@
 package io.ottla.tiernode.restore;
 
-import static io.ottla.clients.KafkaResults.result;
-
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
@@ -27,13 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 
@@ -118,7 +113,8 @@ record OwnStore(Execution on, StatusCollector statuses, Wish wish) {
         List<Survey.Group> groups = ahead.isPresent()
                 ? topics.groups(states, ahead.get().index(), (group, offset) -> Optional.of(offset))
                 : List.of();
-        if (!wish.acceptsLoss() && haveMembers(groups)) {
+        // A second run could not tell that the groups are behind.
+        if (!wish.acceptsLoss() && topics.refusesMembers(groups)) {
             return Optional.empty();
         }
         return Optional.of(new Survey(
@@ -131,32 +127,6 @@ record OwnStore(Execution on, StatusCollector statuses, Wish wish) {
                 new Survey.Groups(groups, true, ahead.isPresent()),
                 Optional.empty(),
                 new SchemaSurvey(on, states).ofOwn(wish)));
-    }
-
-    /** A second run could not tell that the groups are behind, so nothing changes while one that must move has members. The job is told so. */
-    private boolean haveMembers(List<Survey.Group> groups) throws IOException {
-        Set<String> moving = groups.stream()
-                .filter(group -> group.saved().offsets().stream()
-                        .anyMatch(one -> one.offset() > group.present().getOrDefault(GroupPlan.partition(one), -1L)))
-                .map(group -> group.saved().name())
-                .collect(Collectors.toSet());
-        List<String> busy = moving.isEmpty()
-                ? List.of()
-                : result(on.admin().listGroups().all()).stream()
-                        .filter(one -> moving.contains(one.groupId())
-                                && one.groupState()
-                                        .filter(state -> state != GroupState.EMPTY)
-                                        .isPresent())
-                        .map(GroupListing::groupId)
-                        .sorted()
-                        .toList();
-        busy.forEach(
-                name -> on.job()
-                        .fail(
-                                "group",
-                                name,
-                                "it has members, so nothing is restored; stop them and run the command again, or add --accept-loss"));
-        return !busy.isEmpty();
     }
 
     private static void raise(Map<TopicPartition, Long> ends, String topic, List<FoundPartition> found) {

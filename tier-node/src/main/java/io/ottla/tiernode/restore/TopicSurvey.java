@@ -1,5 +1,7 @@
 package io.ottla.tiernode.restore;
 
+import static io.ottla.clients.KafkaResults.result;
+
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TieredTopic;
@@ -27,6 +29,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -114,5 +119,36 @@ record TopicSurvey(Execution on, Wish wish) {
             }
         });
         return groups;
+    }
+
+    /** The names of the groups that are behind their saved offsets, and take none because they have members. */
+    List<String> withMembers(List<Survey.Group> groups) throws IOException {
+        Set<String> moving = groups.stream()
+                .filter(group -> group.saved().offsets().stream()
+                        .anyMatch(one -> one.offset() > group.present().getOrDefault(GroupPlan.partition(one), -1L)))
+                .map(group -> group.saved().name())
+                .collect(Collectors.toSet());
+        return moving.isEmpty()
+                ? List.of()
+                : result(on.admin().listGroups().all()).stream()
+                        .filter(one -> moving.contains(one.groupId())
+                                && one.groupState()
+                                        .filter(state -> state != GroupState.EMPTY)
+                                        .isPresent())
+                        .map(GroupListing::groupId)
+                        .sorted()
+                        .toList();
+    }
+
+    /** Whether there is such a group; the job is told so. */
+    boolean refusesMembers(List<Survey.Group> groups) throws IOException {
+        List<String> busy = withMembers(groups);
+        busy.forEach(
+                name -> on.job()
+                        .fail(
+                                "group",
+                                name,
+                                "it has members, so nothing is restored; stop them and run the command again, or add --accept-loss"));
+        return !busy.isEmpty();
     }
 }

@@ -182,7 +182,10 @@ public final class TierCommand extends CommandGroup {
             @Option(names = "--copy", paramLabel = "ID", description = "One of several copies (default: the newest).")
                     @Nullable
                     String copy,
-            @Option(names = "--accept-loss", description = "Go on although the store lacks some of its partitions.")
+            @Option(
+                            names = "--accept-loss",
+                            description =
+                                    "Go on although the store lacks some of its partitions, or a group with members gets no offsets.")
                     boolean acceptLoss,
             @Option(names = "--execute", description = EXECUTE) boolean execute) {
         if (common.topic == null && (execute || as != null)) {
