@@ -169,8 +169,7 @@ final class TierEndpoints {
                 topic, inPlace || flag(call, "take_over"), flag(call, "all_offsets"), flag(call, "accept_loss"));
         Job.Work work = inPlace
                 ? Restore.inPlace(statuses, wish)
-                : from.<Job.Work>map(id -> Restore.ofCluster(statuses, id, wish))
-                        .orElse(Restore::listClusters);
+                : from.map(id -> Restore.ofCluster(statuses, id, wish)).orElse(Restore::listClusters);
         // The pointers of a topic with a thousand partitions are too large for a message between nodes.
         return begin(
                 call,

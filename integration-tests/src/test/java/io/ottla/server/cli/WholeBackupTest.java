@@ -94,6 +94,9 @@ class WholeBackupTest {
                                 "failed secrets")
                         .doesNotContain("topic old-connect-configs-placement");
                 assertThat(wrong.admin().listTopics().names().get()).doesNotContain("orders");
+                wrong.tier(0, "flush");
+                wrong.tier(1, restore);
+                assertThat(wrong.tier(1, "flush")).contains("its restore has failed or not ended");
             }
             try (BackupSite fresh = BackupSite.of(nodes().brokers(3).set("ottla.backup.key", KEY))) {
                 source.create("copied-later", 1, Map.of());
@@ -142,6 +145,7 @@ class WholeBackupTest {
                 .doesNotContain("restored link", "restored group");
         assertThat(fresh.admin().listTopics().names().get()).doesNotContain("copied", "old-connect-configs-placement");
         assertThat(lines).contains("links and Connect wait until nothing above fails");
+        assertThat(fresh.tier(1, "flush")).contains("its restore has failed or not ended");
         Files.move(away, mirror);
     }
 

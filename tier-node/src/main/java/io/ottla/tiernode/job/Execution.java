@@ -40,6 +40,10 @@ public final class Execution implements AutoCloseable {
         return store;
     }
 
+    boolean executes() {
+        return executes;
+    }
+
     /** Of this cluster's folder. */
     public Keys keys() {
         return new Keys(context.node().clusterId());

@@ -6,6 +6,7 @@ import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.store.SideBySide;
 import io.ottla.tiernode.job.Execution;
 import io.ottla.tiernode.job.Job;
+import io.ottla.tiernode.job.UnfinishedRestores;
 import io.ottla.tiernode.status.StatusCollector;
 import java.io.IOException;
 import java.time.Instant;
@@ -30,8 +31,9 @@ public final class Restore implements Job.Work {
     }
 
     /** Brings back a lost cluster's topics, and then its saved state. */
-    public static Restore ofCluster(StatusCollector statuses, String from, Wish wish) {
-        return new Restore(statuses, on -> new LostCluster(on, from, wish).survey());
+    public static Job.Work ofCluster(StatusCollector statuses, String from, Wish wish) {
+        Restore restore = new Restore(statuses, on -> new LostCluster(on, from, wish).survey());
+        return wish.topic().isPresent() ? restore : on -> new UnfinishedRestores(on).during(from, restore);
     }
 
     /** Adopts what the store has of this cluster, and its journal or its logs have lost. */

@@ -12,6 +12,7 @@ import io.ottla.tiernode.job.Execution;
 import io.ottla.tiernode.job.Job;
 import io.ottla.tiernode.job.JobReport;
 import io.ottla.tiernode.job.TierContext;
+import io.ottla.tiernode.job.UnfinishedRestores;
 import io.ottla.tiernode.status.StatusCollector;
 import io.ottla.tiernode.status.TierStatus;
 import java.io.IOException;
@@ -99,6 +100,9 @@ public record Flush(TierContext context, StatusCollector statuses, Optional<Stri
         image.topics().all().stream()
                 .filter(one -> topic.map(one.name()::equals).orElse(true))
                 .forEach(one -> requireOwnCopy(job, image.tiers(), one, on.keys()));
+        if (topic.isEmpty()) {
+            new UnfinishedRestores(on).requireNone();
+        }
         StateSaver.save(context, on.store(), on.keys());
         job.add(
                 JobReport.Outcome.DONE,

@@ -10,6 +10,7 @@ import org.apache.kafka.common.Uuid;
  *
  * <pre>
  * CLUSTER/store-ID                    binds the store to the cluster
+ * CLUSTER/restoring/OTHER             marks a restore of that cluster until it has succeeded
  * CLUSTER/TOPIC/deleted               marks the folder of a deleted topic
  * CLUSTER/TOPIC/swept-MS              since when that marker is all there is
  * CLUSTER/TOPIC/retired/WHY-MS        since when the backup only keeps the folder
@@ -30,6 +31,11 @@ public record Keys(String clusterId) {
     /** The object by which a node tries whether it may write. */
     public String probe(int nodeId) {
         return clusterId + "/probe-" + nodeId;
+    }
+
+    /** The folder of the markers of unfinished restores. Each is named after the cluster that is restored. */
+    public String restoring() {
+        return clusterId + "/restoring";
     }
 
     /** The folder of a topic. */
