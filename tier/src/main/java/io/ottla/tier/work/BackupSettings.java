@@ -65,7 +65,10 @@ public record BackupSettings(
 
     /** Reads them. */
     public static BackupSettings of(BrokerSettings settings) {
-        Optional<String> text = settings.findSecret(KEY).map(String::strip);
+        // An empty file of a key must not pass for the choice to have none.
+        Optional<String> text = settings.isSet(KEY)
+                ? Optional.of(settings.findSecret(KEY).orElse("").strip())
+                : Optional.empty();
         Optional<BackupKey> key =
                 text.filter(one -> one.length() >= LEAST_KEY_CHARS).map(BackupKey::new);
         Map<Boolean, List<String>> former = settings.findSecret(FORMER_KEYS).stream()
@@ -89,8 +92,9 @@ public record BackupSettings(
                 settings.getLong("ottla.backup.interval.ms"),
                 settings.getLong("ottla.backup.retention.ms"),
                 text.filter(one -> key.isEmpty())
-                        .map(one -> KEY + " has fewer than " + LEAST_KEY_CHARS
-                                + " characters, so secrets are left out; 'openssl rand -base64 32' makes a key"));
+                        .map(
+                                one -> KEY + " has fewer than " + LEAST_KEY_CHARS
+                                        + " characters, so records are stored in clear and secrets are left out; 'openssl rand -base64 32' makes a key"));
     }
 
     /** The key for what is new. */

@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupSettingsTest {
     private static final BackupSettings SETTINGS = BackupSettings.of(BrokerSettings.of(Map.of(
@@ -36,6 +37,16 @@ class BackupSettingsTest {
                 .hasSize(2)
                 .allSatisfy(
                         topic -> assertThat(SETTINGS.treatment(image, topic)).isEqualTo(treatment));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n", "short"})
+    void aKeyThatIsGivenAndUnusableIsAFault(String key) {
+        BackupSettings settings = BackupSettings.of(BrokerSettings.of(Map.of(BackupSettings.KEY, key)));
+
+        assertThat(settings.key()).isEmpty();
+        assertThat(settings.fault()).get().asString().contains("fewer than 32 characters");
+        assertThat(BackupSettings.of(BrokerSettings.defaults()).fault()).isEmpty();
     }
 
     private static MetadataImage with(MetadataImage image, LetterTopic letters) {
