@@ -77,6 +77,8 @@ public enum HeapShare {
     ONE_DECODED_VALUE(Kind.ITEM, 32),
     /** A parsed schema with all that it refers to. */
     ONE_PARSED_SCHEMA(Kind.ITEM, 4),
+    /** One match of a JSON Schema's pattern on a long string. A process runs one at a time. */
+    ONE_PATTERN_MATCH(Kind.ITEM, 4),
     /** The matches that one step of a search returns. */
     ONE_SEARCH_STEP(Kind.ITEM, 256),
     /** The producers that one replay of a log remembers. */

@@ -9,9 +9,12 @@ public final class Steps {
     private static final long BRIEF_FOR_ANY_VALUE = 500_000;
     private static final long BRIEF_FOR_EACH_BYTE = 25;
 
+    private static final long USUAL_MATCH_BYTES = 256 << 20;
+
     private final long most;
     private final String remedy;
     private long taken;
+    private long matchBytes = USUAL_MATCH_BYTES;
 
     /** The steps for a value of so many bytes. */
     public Steps(int bytes) {
@@ -27,6 +30,17 @@ public final class Steps {
     public Steps(int bytes, boolean brief, String remedy) {
         this.remedy = remedy;
         most = brief ? BRIEF_FOR_ANY_VALUE + BRIEF_FOR_EACH_BYTE * bytes : FOR_ANY_VALUE + FOR_EACH_BYTE * bytes;
+    }
+
+    /** Sets the memory that one match of a pattern may take, and returns these steps. */
+    public Steps withMatchBytes(long bytes) {
+        matchBytes = bytes;
+        return this;
+    }
+
+    /** The memory that one match of a pattern may take. */
+    public long matchBytes() {
+        return matchBytes;
     }
 
     /** Counts work, of which a step is about the reading of one character. Throws {@link UnfitData} beyond the limit. */

@@ -134,7 +134,7 @@ public final class RegistryImage {
     public SortedSet<String> contexts() {
         SortedSet<String> contexts = new TreeSet<>(namedContexts);
         contexts.add(SubjectName.DEFAULT_CONTEXT);
-        ids.keySet().stream().filter(this::hasSubjectIn).forEach(contexts::add);
+        contexts.addAll(ids.keySet().stream().filter(this::hasSubjectIn).toList());
         return contexts;
     }
 

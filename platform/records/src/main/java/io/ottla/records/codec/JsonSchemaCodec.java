@@ -2,6 +2,7 @@ package io.ottla.records.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
+import io.ottla.limits.HeapShare;
 import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.Steps;
@@ -35,6 +36,11 @@ final class JsonSchemaCodec {
         part.path("properties").fieldNames().forEachRemaining(declared::add);
         part.path("required").forEach(name -> declared.add(name.asText()));
         part.forEach(this::noteDeclared);
+    }
+
+    /** The bounds on the check of a value that has so many bytes. */
+    static Steps steps(int bytes, boolean brief) {
+        return new Steps(bytes, brief).withMatchBytes(HeapShare.ONE_PATTERN_MATCH.bytes());
     }
 
     void requireCheckable() {
@@ -74,7 +80,7 @@ final class JsonSchemaCodec {
         byte[] bytes = JsonData.bytes(data);
         List<Error> errors;
         try {
-            errors = validator.errors(data, new Steps(bytes.length), false);
+            errors = validator.errors(data, steps(bytes.length, false), false);
         } catch (InvalidSchema ofTheSchema) {
             throw ofTheSchema;
         } catch (RuntimeException e) {

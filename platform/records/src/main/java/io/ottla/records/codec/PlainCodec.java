@@ -74,7 +74,7 @@ public interface PlainCodec {
     /**
      * Why the bytes behind a schema's id are not wholly of the schema; empty if they are. The sentence names the field, and quotes no data.
      *
-     * @param formats whether a JSON Schema's {@code format} is a demand
+     * @param formats whether a JSON Schema's keyword "format" is a demand
      * @throws UnfitData if the check would take too much work or memory
      */
     Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit, boolean formats);

@@ -3,7 +3,6 @@ package io.ottla.records.codec;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.schemas.JsonText;
 import io.ottla.schemas.NamedSchema;
-import io.ottla.schemas.Steps;
 import io.ottla.schemas.UnfitData;
 import io.ottla.schemas.Utf8Bytes;
 import io.ottla.schemas.json.JsonSchemaLanguage;
@@ -57,7 +56,7 @@ final class PlainJson implements PlainCodec {
         Optional<JsonNode> data = JsonData.parse(all);
         return data.isEmpty()
                 ? Optional.of("The bytes are not JSON in UTF-8 without a byte order mark, or nest too deeply")
-                : validator().misfit(data.get(), new Steps(all.length, limit.brief()), formats);
+                : validator().misfit(data.get(), JsonSchemaCodec.steps(all.length, limit.brief()), formats);
     }
 
     @Override
@@ -82,6 +81,8 @@ final class PlainJson implements PlainCodec {
 
     @Override
     public JsonNode sample() {
-        return new JsonSchemaLanguage().parse(text, references, false).sample(JsonValidator.judge());
+        return new JsonSchemaLanguage()
+                .parse(text, references, false)
+                .sample(JsonValidator.judge(JsonSchemaCodec.steps(0, false)));
     }
 }

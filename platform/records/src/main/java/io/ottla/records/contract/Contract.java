@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param content whether data must also fit the schema that it names
  * @param jsonSubject the subject of values that are plain JSON; empty if there are none
  * @param versions how many of a subject's newest versions pass; 0 for all, soft-deleted ones too
- * @param formats whether a JSON Schema's {@code format} is a demand
+ * @param formats whether a JSON Schema's keyword "format" is a demand
  * @param refuses false if wrong records are only counted
  */
 public record Contract(

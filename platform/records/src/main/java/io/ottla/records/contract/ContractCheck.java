@@ -188,7 +188,7 @@ public final class ContractCheck {
     private Stream<String> holding(String subject, Entry schema) {
         String meant = catalog.aliased(subject);
         return Stream.concat(
-                Stream.of(meant).filter(schema.versions()::containsKey),
+                Stream.of(meant).filter(own -> schema.versions().containsKey(own)),
                 schema.versions().subMap(":.", ":/").keySet().stream()
                         .filter(other ->
                                 other.substring(other.indexOf(':', 1) + 1).equals(meant)));

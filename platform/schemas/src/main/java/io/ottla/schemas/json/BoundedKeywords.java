@@ -77,7 +77,7 @@ final class BoundedKeywords {
         }
         BigInteger digits = number.unscaledValue();
         BigInteger modulus = divisor.unscaledValue().abs();
-        BoundedCheck.steps().take(divisor.precision() * Math.max(divisor.precision(), number.precision()));
+        BoundedCheck.steps().take((long) divisor.precision() * Math.max(divisor.precision(), number.precision()));
         long shift = (long) divisor.scale() - number.scale();
         if (shift >= 0) {
             BigInteger power = BigInteger.TEN.modPow(BigInteger.valueOf(shift), modulus);

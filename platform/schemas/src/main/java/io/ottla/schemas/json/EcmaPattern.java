@@ -43,7 +43,7 @@ final class EcmaPattern {
     private static final int CHARS_PER_REPORT = 20_000;
 
     private static final long SMALL_MATCH_BYTES = 4 << 20;
-    private static final long LARGE_MATCH_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
     /** A process runs one large match at a time. */
     private static final Object LARGE_MATCH = new Object();
 
@@ -88,7 +88,7 @@ final class EcmaPattern {
             steps.take(Math.max(SMALL_MATCH_BYTES, (long) BYTES_PER_CHAR * text.length()) / BYTES_PER_STEP);
         }
         synchronized (LARGE_MATCH) {
-            return new Match(text, steps, LARGE_MATCH_BYTES).run();
+            return new Match(text, steps, steps.matchBytes()).run();
         }
     }
 

@@ -69,9 +69,8 @@ public final class JsonValidator {
                 ExecutionConfig.builder(usual).formatAssertionsEnabled(true).build();
     }
 
-    /** Judges the proposals for one sample, which share the steps of one check. What cannot be checked does not fit. */
-    public static BiPredicate<JsonNode, JsonNode> judge() {
-        Steps steps = new Steps(0);
+    /** Judges the proposals for one sample, which share these steps. What cannot be checked does not fit. */
+    public static BiPredicate<JsonNode, JsonNode> judge(Steps steps) {
         return (linked, value) -> {
             try {
                 return new JsonValidator(linked).errors(value, steps, true).isEmpty();
@@ -101,7 +100,7 @@ public final class JsonValidator {
     /**
      * The first errors of a value.
      *
-     * @param formats whether {@code format} is a demand. Otherwise it is a note, in every draft
+     * @param formats whether the keyword "format" is a demand. Otherwise it is a note, in every draft
      * @throws UnfitData if the check takes too long or nests too deeply
      * @throws InvalidSchema if the value reaches a pattern that is none
      */

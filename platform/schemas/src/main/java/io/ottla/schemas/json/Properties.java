@@ -7,6 +7,7 @@ import com.google.re2j.PatternSyntaxException;
 import io.ottla.text.RegexSize;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Finds the schema that applies to a property name. */
@@ -46,7 +47,7 @@ final class Properties {
 
     private static String startOf(String pattern) {
         Matcher start = START.matcher(pattern);
-        return !pattern.contains("|") && start.lookingAt() ? start.group(1) : "";
+        return !pattern.contains("|") && start.lookingAt() ? Objects.requireNonNull(start.group(1)) : "";
     }
 
     /** Whether {@link #matches} can read the pattern. */
