@@ -16,13 +16,13 @@ import org.apache.kafka.common.config.ConfigDef;
 
 /** Watches this node's groups, transactions and traffic, and gives its sample to the consoles. It runs whatever the node's roles are. */
 public final class ProblemsPart implements Part, HealthCheck {
-    private static final String PATIENCE = "patience.ms";
+    private static final String PROBLEM_DELAY_SETTING = "patience.ms";
     private static final SettingGroup SETTINGS = new SettingGroup(
             "Problems",
             "ottla.problems.",
             new ConfigDef()
                     .define(
-                            PATIENCE,
+                            PROBLEM_DELAY_SETTING,
                             ConfigDef.Type.INT,
                             120_000,
                             ConfigDef.Range.atLeast(1_000),
@@ -56,7 +56,7 @@ public final class ProblemsPart implements Part, HealthCheck {
 
     @Override
     public Running start(PartContext node) {
-        int patienceMs = node.settings(SETTINGS).getInt(PATIENCE);
+        int patienceMs = node.settings(SETTINGS).getInt(PROBLEM_DELAY_SETTING);
         BacklogWatch watch = new BacklogWatch(node.facts(), patienceMs);
         NodeTroubles.of(node).add("groups and transactions", watch::troubles);
         Duration interval = Duration.ofMillis(patienceMs / LagGrowth.STEPS);

@@ -26,7 +26,7 @@ public final class SchemaSources {
         return sources;
     }
 
-    /** The same as a parser takes them. JSON Schemas may use one name for different things. */
+    /** Like {@link #of}, but returns a list, as a parser takes it. JSON Schemas may use one name for different things. */
     public static List<NamedSchema> named(SchemaText schema, RegistryClient registry) {
         try {
             return NamedSchema.collect(SchemaType.valueOf(schema.kind().name()), new Registered(schema, registry));

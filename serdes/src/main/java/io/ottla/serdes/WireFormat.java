@@ -38,7 +38,7 @@ public final class WireFormat {
     }
 
     /**
-     * The same with something of the format's own between name and data.
+     * The data with its schema's name, where the settings want it. The format's own bytes, {@code inner}, precede the data.
      *
      * @param headers of the record, if it has any
      */

@@ -134,7 +134,10 @@ public final class PartitionLog implements AutoCloseable {
         return appendAsLeader(records, append, null);
     }
 
-    /** The same for a batch to which the caller may object. The objection is the answer only if the batch would be written, so never for a duplicate. */
+    /**
+     * Like {@link #appendAsLeader(MemoryRecords, AppendContext)}, but the caller may object to the batch. The objection is the answer only
+     * if the batch would be written, so never for a duplicate.
+     */
     public AppendResult appendAsLeader(MemoryRecords records, AppendContext append, @Nullable Rejected objection) {
         requireOpen();
         ByteBuffer buffer = records.buffer();
@@ -271,7 +274,7 @@ public final class PartitionLog implements AutoCloseable {
      */
     public record Expired(List<Deletion> deletions, boolean keepsExpired) {}
 
-    /** The same, but no record from {@code keptFrom} on expires by its age. */
+    /** Like {@link #deleteExpired(long)}, but no record from {@code keptFrom} on expires by its age. */
     public Expired deleteExpired(long nowMs, long keptFrom) {
         requireOpen();
         if (log.config.hasCompactionDeadline()) {

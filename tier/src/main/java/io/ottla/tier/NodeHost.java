@@ -136,7 +136,7 @@ final class NodeHost implements WorkerHost {
         return node.controller().alterTiers(nodeId(), brokerEpoch, changes, timeout);
     }
 
-    /** The same node, for readers. */
+    /** This node as a context for readers. */
     ReadContext forReaders(StoreBinding binding) {
         return new ReadContext() {
             @Override

@@ -43,7 +43,7 @@ public record Caller(
         this(principal, address, listener, SecurityProtocol.PLAINTEXT);
     }
 
-    /** The same client, whose groups are unknown. */
+    /** A copy of this caller whose groups are unknown. */
     Caller inUnknownGroups() {
         return new Caller(principal, address, listener, protocol, Optional.empty());
     }

@@ -38,7 +38,7 @@ record CheckTools(LogChecks checks, BooleanSupplier stopped) {
         });
     }
 
-    /** The same, but also stopped by this. */
+    /** A copy of these tools that also stops a job when {@code alsoStopped} is true. */
     CheckTools orUntil(BooleanSupplier alsoStopped) {
         return new CheckTools(checks, () -> stopped.getAsBoolean() || alsoStopped.getAsBoolean());
     }
@@ -87,7 +87,7 @@ record CheckTools(LogChecks checks, BooleanSupplier stopped) {
         return check(replica, offset, pace, fault -> {});
     }
 
-    /** The same, and tells of wrong indexes and leader epochs. */
+    /** Checks the segment that holds this offset, and returns its holes. Reports wrong indexes and leader epochs to {@code faults}. */
     Optional<List<Hole>> check(PartitionHandle replica, long offset, IoThrottle pace, Consumer<IndexFault> faults) {
         List<Hole> known = holes(replica);
         Optional<LogRepair> repair = repair(replica, bytes -> {

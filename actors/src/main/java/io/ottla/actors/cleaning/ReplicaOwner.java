@@ -16,7 +16,7 @@ import java.util.function.Function;
 /** Reaches the replica's actor from a cleaner's thread, which waits for the answers. */
 final class ReplicaOwner implements CompactionOwner {
     /** A replica that does not answer for so long is gone. */
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long ANSWER_TIMEOUT_SECONDS = 60;
 
     private final PartitionHandle replica;
 
@@ -42,7 +42,7 @@ final class ReplicaOwner implements CompactionOwner {
         CompletableFuture<T> answer = new CompletableFuture<>();
         replica.tell(command.apply(answer::complete));
         try {
-            return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return answer.get(ANSWER_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException gone) {
             return ifGone;
         } catch (InterruptedException e) {

@@ -85,7 +85,7 @@ public final class BrokerSettings {
     }
 
     /**
-     * The same broker with other dynamic values, which were checked when they were set. A value that this version
+     * This broker's settings with other dynamic values, which were checked when they were set. A value that this version
      * cannot read is left out: see {@link #unreadable}.
      *
      * @param clusterWide the dynamic defaults of all brokers
@@ -101,7 +101,7 @@ public final class BrokerSettings {
         return new BrokerSettings(given, changed, read, listeners, cipher);
     }
 
-    /** The same settings with the key of dynamic secrets in these folders, for a node whose logs are not in {@code log.dirs}. */
+    /** A copy that keeps the key of dynamic secrets in these folders, for a node whose logs are not in {@code log.dirs}. */
     public BrokerSettings withKeyIn(List<Path> folders) {
         return new BrokerSettings(
                 given,
@@ -162,7 +162,7 @@ public final class BrokerSettings {
         return followed(name, values.findSecret(name));
     }
 
-    /** The same for a setting of type STRING that may refer to the file of a key. */
+    /** Like {@link #findSecret}, but for a setting of type STRING that may refer to the file of a key. */
     public Optional<String> findFollowed(String name) {
         return followed(name, values.findString(name));
     }

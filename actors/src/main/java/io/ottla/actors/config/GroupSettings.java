@@ -58,7 +58,7 @@ public final class GroupSettings {
         return values(overrides, broker).getInt(name);
     }
 
-    /** The same for a setting without a default. */
+    /** Like {@link #getInt}, but for a setting without a default. */
     public static Optional<Integer> findInt(String name, Map<String, String> overrides, BrokerSettings broker) {
         return values(overrides, broker).findLong(name).map(Long::intValue);
     }

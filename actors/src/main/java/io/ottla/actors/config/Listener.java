@@ -30,7 +30,7 @@ public record Listener(String name, String host, int port, SecurityProtocol prot
         return name + "://" + written + ":" + port;
     }
 
-    /** The same listener at another port, as when the system has chosen one. */
+    /** A copy of this listener with another port, such as the one that the system has chosen. */
     public Listener withPort(int chosen) {
         return new Listener(name, host, chosen, protocol);
     }

@@ -70,7 +70,7 @@ final class SettingsCipher {
         }
     }
 
-    /** The stored values in clear. A secret whose key is lost is left out or admits nobody, with a warning. */
+    /** The stored values, decrypted. A secret whose key is lost is left out or admits nobody, with a warning. */
     synchronized Map<String, String> decrypt(Map<String, String> stored) {
         Map<String, String> clear = new HashMap<>();
         reported.retainAll(stored.keySet());

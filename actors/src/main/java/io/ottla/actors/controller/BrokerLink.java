@@ -176,7 +176,7 @@ public final class BrokerLink {
             this(controllerEpoch, content, sequenceNr, number, count, bytes, Optional.empty());
         }
 
-        /** The same piece for this process. */
+        /** A copy of this piece, addressed to the given process. */
         public MetadataPart addressed(Optional<Addressee> addressee) {
             return new MetadataPart(controllerEpoch, content, sequenceNr, number, count, bytes, addressee);
         }

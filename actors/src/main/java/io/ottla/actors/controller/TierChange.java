@@ -85,12 +85,12 @@ public sealed interface TierChange {
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted)
             implements TierChange {
 
-        /** The same from a kept tombstone. A tiered topic takes these folders over. */
+        /** A copy of this change that restores from a kept tombstone. A tiered topic takes these folders over. */
         public Restore ofKept(Uuid id, List<String> folders) {
             return new Restore(topic, pointers, highestEpoch, folders, origin, Optional.of(id), mirror, encrypted);
         }
 
-        /** The same up to these pointers, and as a paused mirror if there is one. */
+        /** A copy of this change that restores up to these pointers. If {@code paused} is present, the topic becomes a paused mirror. */
         public Restore as(List<TierPointer> ends, Optional<Mirror> paused) {
             return new Restore(topic, ends, highestEpoch, adopted, origin, kept, paused, encrypted);
         }

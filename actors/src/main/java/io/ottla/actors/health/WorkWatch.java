@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Watches one recurring job, such as the compaction of one log. The job is in trouble from a failure until its next success, and
- * while an attempt has made no progress for {@link #PATIENCE_MS}. Any thread; no method blocks.
+ * while an attempt has made no progress for {@link #STALL_TIMEOUT_MS}. Any thread; no method blocks.
  */
 public final class WorkWatch {
     /** An attempt without progress for so long stands still. */
-    public static final long PATIENCE_MS = 60_000;
+    public static final long STALL_TIMEOUT_MS = 60_000;
 
     /** The reason for all work that finds no space. */
     public static final String DISK_FULL = "the disk is full";
@@ -106,7 +106,7 @@ public final class WorkWatch {
     private @Nullable Trouble trouble(long nowMs) {
         Trouble failed = failure;
         long atMs = progressAtMs;
-        if (failed != null || atMs == IDLE || nowMs - atMs < PATIENCE_MS) {
+        if (failed != null || atMs == IDLE || nowMs - atMs < STALL_TIMEOUT_MS) {
             return failed;
         }
         return new Trouble(

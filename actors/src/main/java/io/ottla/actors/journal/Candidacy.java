@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Candidacy {
     private static final int MAX_ATTEMPTS = 5;
     /** How long the voters have to answer by default. */
-    static final long PATIENCE_MS = 5_000;
+    static final long VOTE_TIMEOUT_MS = 5_000;
 
     private static final long REPEAT_MS = 500;
     private static final long JITTER_MS = 100;

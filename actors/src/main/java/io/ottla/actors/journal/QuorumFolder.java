@@ -129,7 +129,7 @@ public record QuorumFolder(UUID directoryId, KnownVoters voters) {
         return voters(folder.resolve(VOTERS)).orNewer(heardOf(folder.resolve(KNOWN_VOTERS)));
     }
 
-    /** The same with those of its journal. */
+    /** The newest voters that the folder was formatted with, has heard of, or has in its journal. */
     static KnownVoters newestVoters(Path folder, StoredJournal stored) {
         return newestVoters(folder).orNewer(stored.voters());
     }

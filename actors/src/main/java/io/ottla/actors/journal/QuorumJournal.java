@@ -187,7 +187,7 @@ public final class QuorumJournal implements Extension {
         return describe(Set.of());
     }
 
-    /** The same, but waits for the nodes with these ids too, so that they are listed as observers. */
+    /** Like {@link #describe()}, but also waits for the nodes with these ids, so that they are listed as observers. */
     public CompletionStage<QuorumDescription> describe(Set<Integer> awaited) {
         return ask(awaited, Survey::description);
     }

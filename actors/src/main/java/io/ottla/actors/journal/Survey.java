@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * have replied, or times out.
  */
 final class Survey {
-    private static final long PATIENCE_MS = 1_000;
+    private static final long REPLY_TIMEOUT_MS = 1_000;
     /** A writer heard so recently is left in peace (safety rule C2). */
     private static final long RECENTLY_MS = 2_000;
 
@@ -32,7 +32,7 @@ final class Survey {
     Survey(KnownVoters known, Set<Integer> awaited, long nowMs, Consumer<Survey> whenDone) {
         this.awaited = new HashSet<>(awaited);
         this.newest = known;
-        this.untilMs = nowMs + PATIENCE_MS;
+        this.untilMs = nowMs + REPLY_TIMEOUT_MS;
         this.whenDone = whenDone;
     }
 

@@ -219,7 +219,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
                 known,
                 settings.pace(),
                 random,
-                silence.stretch(Candidacy.PATIENCE_MS),
+                silence.stretch(Candidacy.VOTE_TIMEOUT_MS),
                 nowMs());
         takeOver.accepted().complete(Done.getInstance());
     }

@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /**
  * Finds out for another node whether a member answers this one (safety rule M3): asks it, and probes its port. Refused, another
- * incarnation, or silence for {@link OpenChecks#PATIENCE_MS} is no answer; that a stopped process accepts connections does not help it.
+ * incarnation, or silence for {@link OpenChecks#CHECK_TIMEOUT_MS} is no answer; that a stopped process accepts connections does not help it.
  */
 final class Checks {
 
@@ -18,7 +18,7 @@ final class Checks {
     }
 
     void begin(MembershipProtocol.Check check) {
-        long patienceMs = core.silence().stretch(OpenChecks.PATIENCE_MS);
+        long patienceMs = core.silence().stretch(OpenChecks.CHECK_TIMEOUT_MS);
         open.begin(check, check.subject().uid(), core.nowMs() + patienceMs)
                 .ifPresent(number -> ping(check.subject(), number, Duration.ofMillis(patienceMs)));
     }

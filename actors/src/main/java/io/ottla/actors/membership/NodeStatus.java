@@ -53,7 +53,7 @@ public record NodeStatus(
         return self.directoryId();
     }
 
-    /** The same as the rules of bootstrap see it. */
+    /** This status as the bootstrap rules see it. */
     BootstrapView view() {
         return new BootstrapView(self, pending, clusterId);
     }

@@ -14,6 +14,6 @@ public interface PeerProbe {
      */
     CompletionStage<Boolean> gone(NodeAddress kafka, NodeAddress control);
 
-    /** The same for the port of other nodes alone, where the other is not known. */
+    /** Whether nobody listens on the port for other nodes any more. For a node whose Kafka port is unknown. */
     CompletionStage<Boolean> gone(NodeAddress control);
 }

@@ -36,7 +36,7 @@ public record Stops(long ranAtMs, long firstProducerId, int skippedEpochs, int l
                 stored.get(4).intValue());
     }
 
-    /** The same at a later time. */
+    /** A copy which notes that the cluster ran at this later time. */
     public Stops runningAt(Instant now) {
         return new Stops(now.toEpochMilli(), firstProducerId, skippedEpochs, longSeconds, lastLongEnd);
     }

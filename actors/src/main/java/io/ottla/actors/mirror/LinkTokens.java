@@ -57,7 +57,9 @@ public final class LinkTokens {
                 || CLASS_OPTION.matcher(unescaped).find();
     }
 
-    /** The same check for settings whose references are not resolved yet. Those are checked before each use. */
+    /**
+     * Like {@link #urlFault}, but for settings whose references are not resolved yet. A URL with a reference is checked before each use.
+     */
     public static Optional<String> givenUrlFault(Map<String, String> given, BrokerSettings node) {
         return given.getOrDefault(URL, "").contains("${") ? Optional.empty() : urlFault(given, node);
     }

@@ -26,10 +26,10 @@ import org.slf4j.event.Level;
 final class Rebuilding extends OnlineReplica {
     private static final Logger LOG = LoggerFactory.getLogger(Rebuilding.class);
 
-    private static final long PATIENCE_MS = 30_000;
+    private static final long STORE_TIMEOUT_MS = 30_000;
 
     /** A shorter time-out for a follower that can copy from its leader instead of the store. */
-    private static final long SHORTCUT_PATIENCE_MS = 10_000;
+    private static final long SHORTCUT_TIMEOUT_MS = 10_000;
 
     /** The value of {@code toldLeast} when no response of the leader has shown a need to rebuild. */
     static final long UNTOLD = -1;
@@ -155,7 +155,8 @@ final class Rebuilding extends OnlineReplica {
                 difference, (loaded, found) -> new Answer(loaded, need == Need.COMPARE ? found : null));
         request = asked;
         replica.host()
-                .tellAfter(need == Need.SHORTCUT ? SHORTCUT_PATIENCE_MS : PATIENCE_MS, new Overdue(this, ++requests));
+                .tellAfter(
+                        need == Need.SHORTCUT ? SHORTCUT_TIMEOUT_MS : STORE_TIMEOUT_MS, new Overdue(this, ++requests));
         var _ = asked.whenComplete((answer, failure) -> {
             handover.cancel(false);
             difference.cancel(false);

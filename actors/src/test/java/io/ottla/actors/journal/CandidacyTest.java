@@ -83,7 +83,7 @@ class CandidacyTest {
                 voters(voters),
                 new WriterLimits(500, 1_000, 1_000, 1_000),
                 new Random(1),
-                Candidacy.PATIENCE_MS,
+                Candidacy.VOTE_TIMEOUT_MS,
                 0);
     }
 

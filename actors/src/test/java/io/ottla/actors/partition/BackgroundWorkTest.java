@@ -59,11 +59,14 @@ class BackgroundWorkTest extends PartitionActorFixture {
         Runnable fsync = fsyncs.poll(10, TimeUnit.SECONDS);
 
         assertThat(findings(0)).isEmpty();
-        assertThat(findings(WorkWatch.PATIENCE_MS)).singleElement().asString().startsWith("flush: no progress");
+        assertThat(findings(WorkWatch.STALL_TIMEOUT_MS))
+                .singleElement()
+                .asString()
+                .startsWith("flush: no progress");
 
         fsync.run();
 
-        assertThat(findings(WorkWatch.PATIENCE_MS)).isEmpty();
+        assertThat(findings(WorkWatch.STALL_TIMEOUT_MS)).isEmpty();
     }
 
     @Test

@@ -65,7 +65,7 @@ public final class MetadataScale {
     private static final int PARTITIONS_PER_TOPIC = 100;
     private static final int TOPICS_PER_REQUEST = 10;
     private static final int WARM_UPS = 2;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration METADATA_TIMEOUT = Duration.ofMinutes(2);
 
     private final Path root;
     private final List<VoterAt> nodes = new ArrayList<>();
@@ -168,7 +168,7 @@ public final class MetadataScale {
         Controller.TopicsChanged answer = AskPattern.<Controller.Command, Controller.TopicsChanged>ask(
                         controller,
                         replyTo -> new Controller.CreateTopics(topics, false, replyTo),
-                        PATIENCE,
+                        METADATA_TIMEOUT,
                         brokers.get(0).system.scheduler())
                 .toCompletableFuture()
                 .join();
@@ -197,7 +197,7 @@ public final class MetadataScale {
     private static void awaitAll(List<Broker> brokers, Predicate<MetadataImage> wanted) {
         CompletableFuture.allOf(
                         brokers.stream().map(broker -> broker.when(wanted)).toArray(CompletableFuture[]::new))
-                .orTimeout(PATIENCE.toSeconds(), java.util.concurrent.TimeUnit.SECONDS)
+                .orTimeout(METADATA_TIMEOUT.toSeconds(), java.util.concurrent.TimeUnit.SECONDS)
                 .join();
     }
 
@@ -298,7 +298,7 @@ public final class MetadataScale {
                                         0,
                                         Feature.OTTLA_VERSION.max(),
                                         replyTo),
-                                PATIENCE,
+                                METADATA_TIMEOUT,
                                 system.scheduler())
                         .toCompletableFuture()
                         .join();

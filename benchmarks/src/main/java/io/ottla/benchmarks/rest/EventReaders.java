@@ -12,7 +12,7 @@ import java.nio.channels.SocketChannel;
 final class EventReaders implements AutoCloseable {
     static final char MARK = '~';
 
-    private static final long PATIENCE_MS = 60_000;
+    private static final long READ_TIMEOUT_MS = 60_000;
 
     private final Selector selector = Selector.open();
     private final ByteBuffer buffer = ByteBuffer.allocate(64 << 10);
@@ -31,7 +31,7 @@ final class EventReaders implements AutoCloseable {
     /** Reads until every reader has an answer, and all together have got so many more records. */
     void await(long records) throws IOException {
         for (long aim = marks + records; unanswered > 0 || marks < aim; ) {
-            if (selector.select(PATIENCE_MS) == 0) {
+            if (selector.select(READ_TIMEOUT_MS) == 0) {
                 throw new IOException((aim - marks) + " records have not come");
             }
             for (SelectionKey key : selector.selectedKeys()) {

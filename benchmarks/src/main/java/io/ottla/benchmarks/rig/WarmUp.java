@@ -40,7 +40,7 @@ public final class WarmUp {
         run(run, Map.of(recorder, sample));
     }
 
-    /** The same for several products, in turn. A product that is warm gets no more samples. */
+    /** Takes samples of several products in turn, until all are warm or the limit passes. A product that is warm gets no more samples. */
     public static void run(Run run, Map<Samples.Recorder, Callable<Cost>> samples) throws Exception {
         Map<Samples.Recorder, WarmUp> warming = new LinkedHashMap<>();
         samples.keySet().forEach(recorder -> warming.put(recorder, new WarmUp()));

@@ -56,7 +56,7 @@ final class Libraries {
         return launch(product, workload, name, name);
     }
 
-    /** The same, for JVMs that use one state folder in turn. */
+    /** Launches a JVM without an instance yet. Several JVMs can use the state folder {@code folder} in turn. */
     ApplicationProcess launch(String product, String workload, String folder, String name) throws IOException {
         Path state = run.work(product + "-" + folder);
         List<String> command = new ArrayList<>(

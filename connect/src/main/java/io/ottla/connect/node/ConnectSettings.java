@@ -51,7 +51,7 @@ public final class ConnectSettings {
     }
 
     /**
-     * The same on a running node.
+     * Reads and checks the settings on a running node.
      *
      * @param asNode the connection of a secured node's stores, which never reaches a worker process
      * @param nodeProviders the node's config providers, which workers inherit

@@ -107,7 +107,7 @@ public final class FailedRecords {
         return withoutData(origin(record), failure);
     }
 
-    /** The same for a source. */
+    /** Replaces a source's dead letter that is too large. The replacement always has the context headers. */
     public ProducerRecord<byte[], byte[]> withoutData(SourceRecord record, RecordFailure failure) {
         return withoutData(origin(record), failure);
     }

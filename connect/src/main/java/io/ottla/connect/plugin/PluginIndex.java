@@ -83,7 +83,10 @@ public final class PluginIndex {
         return find(CONNECTORS, nameOrAlias, versionRange, List.of());
     }
 
-    /** The same for any kinds. A copy in a preferred folder wins, and one in the first of them most. */
+    /**
+     * The newest plugin of these kinds with this name, within the range. A copy in a preferred folder wins over the others. An earlier
+     * preferred folder wins over a later one.
+     */
     public PluginInfo find(Set<PluginKind> kinds, String name, @Nullable String range, List<Path> preferred) {
         List<PluginInfo> named = candidates(kinds, name.strip());
         if (named.isEmpty()) {

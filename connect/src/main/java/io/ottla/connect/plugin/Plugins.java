@@ -28,7 +28,7 @@ public final class Plugins implements AutoCloseable {
         this(pluginPath, List.of());
     }
 
-    /** The same with folders of {@link SharedJars}. */
+    /** The plugins in {@code pluginPath}, and the built-in ones. {@code sharedPath} has the folders of {@link SharedJars}. */
     public Plugins(List<Path> pluginPath, List<Path> sharedPath) {
         shared = new SharedJars(sharedPath);
         index = PluginIndex.scan(pluginPath);

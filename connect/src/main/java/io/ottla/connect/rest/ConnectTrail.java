@@ -34,7 +34,7 @@ final class ConnectTrail {
         return request -> new Change(action, request.name());
     }
 
-    /** The same for one whose body has settings. */
+    /** A change of the connector in the path, for a request whose body has settings. */
     static Function<Request, Change> ofSettings(String action) {
         return request -> withSettings(request, new Change(action, request.name()), request.json());
     }

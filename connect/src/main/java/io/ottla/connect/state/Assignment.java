@@ -37,7 +37,7 @@ public record Assignment(
                 : new Assignment(unit, connector.version(), epoch, connector.target(), connector.config(), Map.of());
     }
 
-    /** The same assignment with other connector settings. */
+    /** A copy of this assignment with other connector settings. */
     public Assignment withConnectorConfig(Map<String, String> config) {
         return new Assignment(unit, version, epoch, target, config, taskConfig);
     }

@@ -35,7 +35,7 @@ public final class Placement {
     /** The connectors that each node cannot run. */
     private final Map<String, Set<String>> lacks = new HashMap<>();
 
-    /** The same for the nodes that took part in the last round. */
+    /** For each node that took part in the last round, the connectors that it could not run. */
     private Map<String, Set<String>> previousLacks = Map.of();
 
     /** The fingerprints of the settings that decide how tasks write. */
@@ -62,7 +62,7 @@ public final class Placement {
         return new Entry(NODE + self, ConnectJson.object());
     }
 
-    /** The same with this node's outlook, the connectors that it cannot run, and the fingerprint of its settings. */
+    /** This node's heartbeat with its outlook, the connectors that it cannot run, and the fingerprint of its settings. */
     public Entry heartbeat(GenerationGate.Outlook outlook, Set<String> lacking, int fingerprint) {
         ObjectNode value = ((ObjectNode) ConnectJson.tree(outlook)).put(SETTINGS, fingerprint);
         return new Entry(NODE + self, lacking.isEmpty() ? value : value.set(LACKS, ConnectJson.tree(lacking)));

@@ -38,7 +38,7 @@ public record Status(State state, @Nullable String trace, String version, Map<St
         return new Status(state, trace, "undefined", Map.of());
     }
 
-    /** The same status with a stall. */
+    /** A copy of this status that reports a stall. */
     public Status with(Stall stall) {
         return edited(fields -> {
             fields.put("stalled_since_ms", Long.toString(stall.sinceMs()));

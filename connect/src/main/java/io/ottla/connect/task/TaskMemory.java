@@ -43,7 +43,7 @@ public final class TaskMemory {
         this(attempts, FailedRuns.NONE, (runs, writing) -> {});
     }
 
-    /** The same for a task whose runs in earlier processes have failed. */
+    /** Like {@link #TaskMemory(int)}, but for a task whose runs in earlier processes have failed. */
     public TaskMemory(int attempts, FailedRuns earlier, Listener listener) {
         this.attempts = attempts;
         this.listener = listener;

@@ -68,7 +68,7 @@ public final class TaskMeter {
         error(error.toString());
     }
 
-    /** The same with its text. */
+    /** Records the text of an error that the task survives. */
     public synchronized void error(String text) {
         lastError = text;
         pulse.problem(text);

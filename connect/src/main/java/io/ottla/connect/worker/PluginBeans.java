@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class PluginBeans {
     private static final Logger log = LoggerFactory.getLogger(PluginBeans.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration BEAN_READ_TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_VALUES = 10_000;
     /** Each blocked bean holds a thread, and all beans of a plugin may wait for the same lock. */
     private static final int MAX_BLOCKED_PER_DOMAIN = 4;
@@ -59,7 +59,7 @@ final class PluginBeans {
     /** Does not return. */
     static void report(Pipe node) {
         LockSupport.parkNanos(INTERVAL.toNanos());
-        PluginBeans beans = new PluginBeans(ManagementFactory.getPlatformMBeanServer(), PATIENCE);
+        PluginBeans beans = new PluginBeans(ManagementFactory.getPlatformMBeanServer(), BEAN_READ_TIMEOUT);
         boolean hadValues = false;
         while (true) {
             List<Beans.Value> values = beans.read();

@@ -98,17 +98,17 @@ final class Backend implements AutoCloseable {
         return Endpoint.get(path, summary, reading(clientCalls, reader));
     }
 
-    /** The same for one that reads or decodes records. However many of these there are, they do not delay administration. */
+    /** Like {@link #get}, but for a reader that reads or decodes records. No number of such calls delays administration. */
     Endpoint getRecords(String path, String summary, Function<Call, Object> reader) {
         return Endpoint.get(path, summary, reading(recordCalls, reader));
     }
 
-    /** The same for a reader that waits only for the monitor. Calls to a dead broker do not delay it. */
+    /** Like {@link #get}, but for a reader that waits only for the monitor. Calls to a dead broker do not delay it. */
     Endpoint getMonitored(String path, String summary, Function<Call, Object> reader) {
         return Endpoint.get(path, summary, reading(monitorCalls, reader));
     }
 
-    /** The same for a reader of this node's own state. The monitors of other nodes wait for it. */
+    /** Like {@link #get}, but for a reader of this node's own state. The monitors of other nodes wait for it. */
     Endpoint getLocal(String path, String summary, Function<Call, Object> reader) {
         return Endpoint.get(path, summary, reading(localCalls, reader));
     }
@@ -118,7 +118,7 @@ final class Backend implements AutoCloseable {
         return Endpoint.blockingWithBody(clientCalls, (call, body) -> respond(() -> work.apply(call, body)));
     }
 
-    /** The same for work that reads or writes records. */
+    /** Like {@link #withBody}, but for work that reads or writes records. */
     Handler withRecordBody(BiFunction<Call, ByteString, Object> work) {
         return Endpoint.blockingWithBody(recordCalls, (call, body) -> respond(() -> work.apply(call, body)));
     }

@@ -82,7 +82,7 @@ public final class LagHistory {
         return changeOf(nowMs, read(nowMs, chosen));
     }
 
-    /** The same for one series. */
+    /** By how much one series has changed over the last two minutes; null until two samples are known. */
     public synchronized @Nullable Long change(long nowMs, Series series) {
         long[] line = values.get(series);
         return line == null ? null : changeOf(nowMs, sums(nowMs, List.of(line)));

@@ -22,7 +22,7 @@ public record LogRanges(OffsetLookup lookup, Map<TopicPartition, Long> starts, M
                 ends);
     }
 
-    /** The same ranges up to the first open transaction. */
+    /** These ranges, each cut at its partition's first open transaction. */
     public LogRanges stable() {
         Map<TopicPartition, Long> stable =
                 OffsetLookup.offsets(lookup.all(ends.keySet(), OffsetSpec.latest(), IsolationLevel.READ_COMMITTED));

@@ -35,7 +35,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 /** Writes dead letters to their topics, on whichever node leads them. Thread-safe. */
 final class DeadLetterQueues {
     private static final String ENABLE = "errors.deadletterqueue.group.enable";
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     private final CoordinationContext context;
     private final RemoteShares remote;
@@ -85,7 +85,7 @@ final class DeadLetterQueues {
         ConfigChange change =
                 new ConfigChange(ConfigResource.topic(topic), LetterTopicSettings.replacing(present, wanted));
         CompletionStage<?> _ = context.controller()
-                .alterConfigs(List.of(change), false, PATIENCE)
+                .alterConfigs(List.of(change), false, REQUEST_TIMEOUT)
                 .thenAccept(altered -> altered.results().forEach(result -> refused.accept(result.message())));
         return Optional.of("it lacks the settings of a topic for dead letters");
     }
@@ -104,7 +104,7 @@ final class DeadLetterQueues {
     private void create(NewTopic wanted, Consumer<String> refused) {
         AuditLog.Author node = new AuditLog.Author("Node:" + context.node().nodeId(), "dead letters");
         CompletionStage<?> _ = context.controller()
-                .createAutomatically(node, List.of(wanted), PATIENCE)
+                .createAutomatically(node, List.of(wanted), REQUEST_TIMEOUT)
                 .thenAccept(changed -> changed.results().forEach(result -> refused.accept(result.message())));
     }
 
@@ -161,7 +161,7 @@ final class DeadLetterQueues {
                     AppendOrigin.CLIENT,
                     -1,
                     null,
-                    Uptime.ms() + PATIENCE.toMillis(),
+                    Uptime.ms() + REQUEST_TIMEOUT.toMillis(),
                     answer -> once.complete(
                             answer instanceof AppendReply.Refused refused ? refused.error() : Errors.NONE)));
         }

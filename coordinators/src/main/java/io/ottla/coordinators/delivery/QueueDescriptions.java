@@ -29,7 +29,7 @@ record QueueDescriptions(
         ShareStates states,
         SharePartitions partitions,
         Function<String, DeliveryRules> rules) {
-    private static final long PATIENCE_MS = 4_000;
+    private static final long DESCRIBE_TIMEOUT_MS = 4_000;
 
     /** Compaction leaves each producer's last batch in the log, also without records. */
     private static final int MAX_EMPTY_BATCHES = 1_000;
@@ -56,7 +56,7 @@ record QueueDescriptions(
                                 ? count(id, replica, answer.state(), added)
                                 : Optional.<QueueFigures>empty(),
                         node.diskReads().apply(replica))
-                .completeOnTimeout(Optional.empty(), PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(Optional.empty(), DESCRIBE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .exceptionally(stopping -> Optional.empty());
     }
 

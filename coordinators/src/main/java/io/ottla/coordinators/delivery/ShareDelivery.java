@@ -123,7 +123,7 @@ public final class ShareDelivery implements WarningSource {
         return otherLeader(id).map(leader -> remote.figures(leader, id, added)).orElseGet(() -> figuresHere(id, added));
     }
 
-    /** The same, if this node leads it. */
+    /** Like {@link #figures}, but asks no other node. Empty unless this node leads the partition. */
     public CompletionStage<Optional<QueueFigures>> figuresHere(SharePartitionId id, boolean added) {
         return replicaOf(id)
                 .map(replica -> descriptions.of(id, replica, added))

@@ -82,7 +82,7 @@ public final class GroupCoordinators {
         send(command);
     }
 
-    /** The same for a command that may add to the group, at this principal's cost. */
+    /** Like {@link #tell(GroupCommand)}, but for a command that may add to the group. What it adds is charged to this principal. */
     public void tell(KafkaPrincipal principal, GroupCommand command) {
         send(new UserCommand(principal, command));
     }

@@ -87,7 +87,7 @@ public final class Coordinators {
         return partitionOf(metadata.image(), topic, id);
     }
 
-    /** The same for any coordinator's topic. */
+    /** The partition of the given coordinator topic that holds an entity; empty while there is no such topic. */
     public static Optional<PartitionImage> partitionOf(MetadataImage metadata, String topic, String id) {
         return metadata.topics().topic(topic).flatMap(image -> image.partition(partitionNumber(id, image)));
     }

@@ -31,7 +31,7 @@ import org.apache.kafka.common.TopicIdPartition;
  * their groups stand. If one does not answer, the last whole answer holds. Before the first, every such log is kept. Thread-safe.
  */
 public final class QueueRetention implements UnfinishedJobs, WarningSource {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration COORDINATOR_TIMEOUT = Duration.ofSeconds(3);
 
     /** The coordinators of a cluster that starts get this long to answer, which is three checks by default. */
     private static final Duration QUIET = Duration.ofMinutes(15);
@@ -61,7 +61,7 @@ public final class QueueRetention implements UnfinishedJobs, WarningSource {
         List<CompletableFuture<Optional<List<QueueStart>>>> answers = byLeader.entrySet().stream()
                 .map(led -> states.starts(led.getKey(), led.getValue())
                         .toCompletableFuture()
-                        .completeOnTimeout(Optional.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS))
+                        .completeOnTimeout(Optional.empty(), COORDINATOR_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
                 .toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .thenRun(

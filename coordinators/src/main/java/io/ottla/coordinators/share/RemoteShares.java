@@ -35,6 +35,6 @@ public interface RemoteShares {
     /** The high watermarks of those partitions that the node leads. Fails if the node is unreachable. */
     CompletionStage<Map<TopicPartition, Long>> highWatermarks(int node, Set<TopicPartition> partitions);
 
-    /** The same for the offsets at which their logs begin. */
+    /** The log start offsets of those partitions that the node leads. Fails if the node is unreachable. */
     CompletionStage<Map<TopicPartition, Long>> logStarts(int node, Set<TopicPartition> partitions);
 }

@@ -32,7 +32,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** The way to the stored states of share partitions, on whichever node their coordinators are. Thread-safe. */
 public final class ShareStates {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
     private static final int PARALLEL_CALLS = 64;
 
@@ -96,7 +96,7 @@ public final class ShareStates {
                 .filter(starts -> list.error() == Errors.NONE));
     }
 
-    /** The same, from the node that leads them. */
+    /** Like {@link #startsHere}, but asks the node that leads these partitions. */
     CompletionStage<Optional<List<QueueStart>>> starts(int leader, List<Integer> partitions) {
         return leader == node.nodeId() ? startsHere(partitions) : remote.queueStarts(leader, partitions);
     }
@@ -130,7 +130,7 @@ public final class ShareStates {
                             new AuditLog.Author("Node:" + node.nodeId(), "share groups"),
                             List.of(ShareStateTopic.of(
                                     node.settings().get(), node.metadata().image())),
-                            PATIENCE)
+                            REQUEST_TIMEOUT)
                     .whenComplete((changed, failure) -> creatingTopic.set(false));
         }
         return Errors.COORDINATOR_NOT_AVAILABLE;
@@ -138,7 +138,7 @@ public final class ShareStates {
 
     /** Sends the requests, and repeats them for up to ten seconds while their coordinators move. The answers are in their order. */
     public CompletionStage<List<StateAnswer>> callAll(List<StateRequest> requests) {
-        long deadlineMs = Uptime.ms() + PATIENCE.toMillis();
+        long deadlineMs = Uptime.ms() + REQUEST_TIMEOUT.toMillis();
         return Source.from(requests)
                 .mapAsync(PARALLEL_CALLS, request -> callUntil(request, deadlineMs))
                 .runWith(Sink.seq(), node.system());

@@ -102,7 +102,7 @@ public final class TransactionCoordinators {
         send(command);
     }
 
-    /** The same for a command that may create the transactional id, at this principal's cost. */
+    /** Like {@link #tell(TransactionCommand)}, but for a command that may create the transactional id at this principal's cost. */
     public void tell(KafkaPrincipal principal, TransactionCommand command) {
         send(new UserCommand(principal, command));
     }

@@ -109,7 +109,10 @@ public final class TransactionMarkers {
         write(partition, end, ANY_LEADER_EPOCH, reply);
     }
 
-    /** The same for another node. It refuses a request that a later try may have overtaken, here or at another leader (safety rule G6). */
+    /**
+     * Ends a transaction in one partition of this node, at another node's request. Refuses a request that a later attempt may have
+     * overtaken, here or at another leader (safety rule G6).
+     */
     public void write(TopicPartition partition, TransactionEnd end, MarkerAttempt attempt, Reply<Errors> reply) {
         // The lock keeps the order of the tries until they are in the partition's mailbox.
         synchronized (failuresBySender) {

@@ -138,7 +138,7 @@ final class Cluster implements AutoCloseable {
         return (int) Math.min(PROBE_TIMEOUT_MS, settings.timeout().toMillis() / SHORT_ATTEMPTS);
     }
 
-    /** The same for a result that is one future. Blocks. */
+    /** Like {@link #attempts}, but for a call whose result is one future. Blocks, and returns that result. */
     <T> T ask(BiFunction<Admin, @Nullable Integer, KafkaFuture<T>> call) {
         return result(attempts(call).of(KafkaFuture::toCompletionStage));
     }

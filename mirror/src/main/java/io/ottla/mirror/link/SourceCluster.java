@@ -113,7 +113,7 @@ public final class SourceCluster implements AutoCloseable {
         return new LinkAdmin(admin);
     }
 
-    /** The same for a comparison of records. */
+    /** Like {@link #checked}, but returns the source for a comparison of records. */
     public SourceWatch.Source watched(String expectedId) {
         return new SourceWatch.Source(checked(expectedId), clients);
     }

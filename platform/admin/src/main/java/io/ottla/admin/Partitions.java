@@ -94,7 +94,7 @@ public final class Partitions {
         return offsets(admin, partitions, place, IsolationLevel.READ_UNCOMMITTED);
     }
 
-    /** The same for readers of this isolation level. */
+    /** One kind of offset of each partition, for readers of this isolation level; -1 where no record has the time. */
     public static Map<TopicPartition, Long> offsets(
             Admin admin, List<TopicPartition> partitions, OffsetSpec place, IsolationLevel isolation) {
         Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();

@@ -141,7 +141,7 @@ public final class Settings {
         return warnings;
     }
 
-    /** The same for one setting, by the documentation that a broker gave. Empty if it has an effect. */
+    /** Why one setting has no effect, judged by the documentation that a broker gave. Empty if it has an effect. */
     public static Optional<String> withoutEffect(String name, String documentation) {
         if (documentation.startsWith(NO_EFFECT)) {
             return documentation.lines().findFirst().map(reason -> name + reason.substring("It".length()));

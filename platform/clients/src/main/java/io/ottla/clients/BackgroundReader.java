@@ -36,7 +36,7 @@ public final class BackgroundReader {
         run(() -> false);
     }
 
-    /** The same. Before each poll it asks whether the topic was recreated, and then starts over. */
+    /** Like {@link #run()}, but asks before each poll whether the topic was recreated. If it was, the reader starts over. */
     void run(BooleanSupplier wasRecreated) {
         try (state) {
             while (!stopped) {

@@ -12,7 +12,7 @@ public final class Backoff {
         this(firstMs, maxMs, maxMs);
     }
 
-    /** The same, but only a run of more than {@code stableMs} resets them. */
+    /** Pauses from the first to the maximum. Only a run of more than {@code stableMs} resets them. */
     public Backoff(long firstMs, long maxMs, long stableMs) {
         this.firstMs = firstMs;
         this.maxMs = maxMs;

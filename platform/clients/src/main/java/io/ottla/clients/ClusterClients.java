@@ -80,7 +80,7 @@ public final class ClusterClients implements AutoCloseable {
         connection = part.connection;
     }
 
-    /** The same clients, whose brokers believe these ends of client ids; see {@link #workingFor}. */
+    /** A view whose admin clients can end their client ids with a voucher that the brokers trust; see {@link #workingFor}. */
     public ClusterClients vouchingBy(UnaryOperator<String> voucherOf) {
         return new ClusterClients(this, Optional.of(voucherOf), Optional.empty());
     }

@@ -129,7 +129,7 @@ public final class TopicState implements AutoCloseable {
         readToEnd(admin, () -> false);
     }
 
-    /** The same, but it throws a {@link KafkaException} as soon as the read is cancelled. */
+    /** Like {@link #readToEnd(Admin)}, but throws a {@link KafkaException} as soon as the read is cancelled. */
     public void readToEnd(Admin admin, BooleanSupplier isCancelled) {
         Map<TopicPartition, Long> ends = highWatermarks(admin);
         while (true) {

@@ -29,7 +29,7 @@ public final class Turns {
         return hold(principal, later, () -> CompletableFuture.completedFuture(work.get()));
     }
 
-    /** The same for work whose turn lasts until its stage completes. */
+    /** Like {@link #run}, but the turn lasts until the work's stage completes. */
     public <T> CompletionStage<T> hold(String principal, Executor later, Supplier<CompletionStage<T>> work) {
         Turn turn = new Turn(principal, later, new CompletableFuture<>());
         CompletionStage<T> result =

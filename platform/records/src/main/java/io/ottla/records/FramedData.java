@@ -65,7 +65,7 @@ public final class FramedData {
         return show(subject, header, bytes, header == null && mayBeNumberOrUuid(bytes));
     }
 
-    /** The same, but never as a number or a UUID. */
+    /** Like {@code show}, but never shows the bytes as a number or a UUID. */
     Payload showBySchema(String subject, byte @Nullable [] header, byte[] bytes) {
         return header == null && !looksFramed(bytes) ? Format.SCHEMA.show(bytes) : show(subject, header, bytes, false);
     }

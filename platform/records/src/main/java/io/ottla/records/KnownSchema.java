@@ -50,7 +50,7 @@ public final class KnownSchema {
         return rewrite(data, message, this);
     }
 
-    /** The same for data that was shown with {@code former}. It stays in the branches of its unions. */
+    /** Like {@link #write}, but for data that was shown with {@code former}. The data stays in the branches of its unions. */
     public byte[] rewrite(JsonNode data, @Nullable String message, KnownSchema former) {
         requireNoRule(DataRules.WRITE);
         try {

@@ -53,7 +53,7 @@ public record ShownRecord(
         return (key != null && key.guess() != null) || (value != null && value.guess() != null);
     }
 
-    /** The same record with other readings of its key and its value. */
+    /** A copy of this record with other readings of its key and its value. */
     public ShownRecord with(@Nullable Payload otherKey, @Nullable Payload otherValue) {
         return new ShownRecord(partition, offset, timestamp, otherKey, otherValue, headers, headerCount, deadLetterOf);
     }

@@ -67,7 +67,7 @@ public final class JsonText {
         return MAPPER.createArrayNode();
     }
 
-    /** The same document with the members of every object in the order of their names. */
+    /** The document with the members of every object sorted by name. */
     public static JsonNode sorted(JsonNode document) {
         if (document.isObject()) {
             TreeMap<String, JsonNode> members = new TreeMap<>();

@@ -18,7 +18,7 @@ public interface ParsedSchema {
         return canonicalText();
     }
 
-    /** The same for a lookup that normalizes. Another registry may have normalized the stored text in another way. */
+    /** Like {@link #identity}, but for a lookup that normalizes. Another registry may have normalized the stored text in another way. */
     default String normalizedIdentity() {
         return identity();
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 public final class AkkaStages {
     private AkkaStages() {}
 
-    /** The same outcome as an ordinary stage, whose callbacks run on the thread that completes it; they must not block. */
+    /** The stage's outcome as an ordinary stage. Its callbacks run on the thread that completes it, and must not block. */
     public static <T> CompletableFuture<T> inPlace(CompletionStage<T> stage) {
         CompletableFuture<T> same = new CompletableFuture<>();
         stage.whenCompleteAsync(

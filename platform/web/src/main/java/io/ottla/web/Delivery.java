@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  * {@link State#SENT} only means that nothing speaks against it. Thread-safe.
  */
 public final class Delivery {
-    private static final long PATIENCE_MILLIS = 2_000;
+    private static final long SETTLE_TIMEOUT_MS = 2_000;
 
     private final BooleanSupplier clientGone;
     private final CompletableFuture<State> written = new CompletableFuture<>();
@@ -57,7 +57,7 @@ public final class Delivery {
             lost();
         }
         return written.copy()
-                .completeOnTimeout(State.LOST, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(State.LOST, SETTLE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .thenCompose(state -> state == State.SENT ? sentOrReset() : CompletableFuture.completedFuture(state));
     }
 
@@ -65,7 +65,7 @@ public final class Delivery {
     private CompletionStage<State> sentOrReset() {
         CompletableFuture<Boolean> known = settled.isDone() || !isClientGone()
                 ? CompletableFuture.completedFuture(true)
-                : settled.copy().completeOnTimeout(true, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+                : settled.copy().completeOnTimeout(true, SETTLE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         return known.thenApply(done -> reset ? State.RESET : State.SENT);
     }
 

@@ -9,7 +9,7 @@ final class Footprint {
     /** Akka's stages and actors, measured at 22 KiB, and a head of the ordinary size. */
     private static final int PLAIN_BYTES = 32 << 10;
 
-    /** The same with TLS, measured at 116 KiB. Akka's TLS actor has 89 KiB of buffers that no setting changes. */
+    /** Like {@link #PLAIN_BYTES}, but with TLS, measured at 116 KiB. Akka's TLS actor has 89 KiB of buffers that no setting changes. */
     private static final int TLS_BYTES = 128 << 10;
 
     /** The pieces of a response that queue up behind a full socket. Akka's TLS has buffers on both of its sides. */

@@ -51,7 +51,7 @@ public final class HttpFront {
         return start(system, host, port, sources, limits, access, new HttpMemory());
     }
 
-    /** The same, within memory that other ports may share. */
+    /** Binds the address and serves the sources' routes, within memory that other ports may share. */
     public static CompletionStage<HttpFront> start(
             ActorSystem<?> system,
             String host,

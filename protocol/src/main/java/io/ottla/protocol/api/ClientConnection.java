@@ -25,7 +25,7 @@ public interface ClientConnection {
      */
     Cancellable schedule(Runnable task, long delayMs);
 
-    /** The same for a task that cleans up, which runs on a closed connection too. */
+    /** Like {@link #schedule}, but for a task that cleans up. It runs on a closed connection too. */
     default Cancellable scheduleEvenIfClosed(Runnable task, long delayMs) {
         return schedule(task, delayMs);
     }

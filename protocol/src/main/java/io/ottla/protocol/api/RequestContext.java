@@ -54,7 +54,7 @@ public record RequestContext(
         this(version, clientId, caller, connection, RequestBuffer.NONE);
     }
 
-    /** The same request under these quotas. */
+    /** A copy of this context under these quotas. */
     public RequestContext withQuota(RequestQuota other) {
         return new RequestContext(version, clientId, caller, connection, buffer, other, voucher);
     }

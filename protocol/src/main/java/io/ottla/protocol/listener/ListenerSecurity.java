@@ -59,7 +59,7 @@ public record ListenerSecurity(BrokerSettings settings, Optional<ServerTls> tls,
     }
 
     /**
-     * The same with only the trust store read again. If that is unusable, a serving listener keeps its authorities. A
+     * A copy with only the trust store read again. If that is unusable, a serving listener keeps its authorities. A
      * starting one trusts nobody, because its settings file may name authorities that were removed dynamically.
      */
     ListenerSecurity reloadTrust(String listener, BrokerSettings broker, boolean serving) {
@@ -74,7 +74,7 @@ public record ListenerSecurity(BrokerSettings settings, Optional<ServerTls> tls,
         }
     }
 
-    /** The same with the stores read again; throws as {@link #load} does. */
+    /** A copy with the key store and the trust store read again; throws as {@link #load} does. */
     public ListenerSecurity reloadTls(String listener, BrokerSettings broker, boolean keepNames) {
         ServerTls next = loadTls(listener, broker, sasl.isPresent());
         if (keepNames) {
@@ -83,7 +83,7 @@ public record ListenerSecurity(BrokerSettings settings, Optional<ServerTls> tls,
         return new ListenerSecurity(settings, Optional.of(next), sasl);
     }
 
-    /** The same with the SASL settings read again; throws as {@link #load} does. */
+    /** A copy with the SASL settings read again; throws as {@link #load} does. */
     public ListenerSecurity reloadSasl(String listener, BrokerSettings broker, Credentials credentials) {
         return new ListenerSecurity(settings, tls, Optional.of(SaslOptions.load(listener, broker, credentials, sasl)));
     }

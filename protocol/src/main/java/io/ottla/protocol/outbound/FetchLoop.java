@@ -41,7 +41,7 @@ final class FetchLoop extends NodeLoop<Delivery> {
      * Maximum delay of the next fetch, so that followers still appending can join it. It uses the event loop's
      * timer: the actor system's ticks are several times as long, and acknowledgements wait for this.
      */
-    private static final Duration PATIENCE = Duration.ofMillis(10);
+    private static final Duration MAX_FETCH_DELAY = Duration.ofMillis(10);
 
     private static final Duration LOOK_FOR_SILENCE_EVERY = Duration.ofSeconds(1);
 
@@ -174,7 +174,7 @@ final class FetchLoop extends NodeLoop<Delivery> {
             long nowNanos = System.nanoTime();
             if (!patient) {
                 patient = true;
-                patientUntilNanos = nowNanos + PATIENCE.toNanos();
+                patientUntilNanos = nowNanos + MAX_FETCH_DELAY.toNanos();
             }
             long leftNanos = patientUntilNanos - nowNanos;
             AsyncCallback<NotUsed> timer = patienceTimer;

@@ -33,7 +33,7 @@ final class NodeRequests {
         return ask(node, lane, codec, request, Function.identity());
     }
 
-    /** The same for an answer with records, which are valid only while {@code read} runs. */
+    /** Asks a node, and passes its answer to {@code read}. The answer's records are valid only while {@code read} runs. */
     <T> CompletionStage<T> ask(int node, int lane, WireCodec codec, ApiMessage request, Function<ApiMessage, T> read) {
         CompletableFuture<ApiMessage> answer = new CompletableFuture<>();
         CompletionStage<T> result = answer.thenApply(read);

@@ -34,7 +34,7 @@ public final class RemoteHighWatermarks {
         return read(node, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
     }
 
-    /** The same for the offsets at which their logs begin. */
+    /** The log start offsets of those partitions that the node leads. Fails if the node is unreachable. */
     CompletionStage<Map<TopicPartition, Long>> logStarts(int node, Set<TopicPartition> partitions) {
         return read(node, partitions, ListOffsetsRequest.EARLIEST_TIMESTAMP);
     }

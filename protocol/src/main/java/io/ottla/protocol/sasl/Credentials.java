@@ -26,7 +26,7 @@ public final class Credentials {
         this(image, Optional::empty, settings);
     }
 
-    /** The same in a cluster, whose secret hides which users exist. */
+    /** The credentials of a node in a cluster. The cluster's secret hides which users exist. */
     public Credentials(
             Supplier<SecurityImage> image, Supplier<Optional<byte[]>> clusterSecret, BrokerSettings settings) {
         this.image = image;

@@ -28,7 +28,7 @@ public record Login(
         this(principal, expiresAtMs, tokenId, Identity.NO_GROUPS);
     }
 
-    /** The same login in these groups. */
+    /** A copy of this login in these groups. */
     public Login inGroups(Optional<Set<String>> names) {
         return new Login(principal, expiresAtMs, tokenId, names);
     }

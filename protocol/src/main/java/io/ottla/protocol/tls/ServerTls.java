@@ -139,7 +139,7 @@ public final class ServerTls {
         return handler;
     }
 
-    /** The same keys and trust for servers that do not use Netty. */
+    /** The keys and the trust as a JDK context, for servers that do not use Netty. */
     public SSLContext jdkContext() {
         return jdkContext;
     }

@@ -49,7 +49,7 @@ public final class RegistryPart implements Part {
         return reader(node);
     }
 
-    /** The same instance, for a user that leaves the replicas and settings of its topic to the nodes that write. */
+    /** The node's registry, for a user that leaves the replicas and settings of the registry's topic to the nodes that write. */
     public static SchemaRegistry reader(PartContext node) {
         return node.shared(SchemaRegistry.class, () -> separate(node));
     }

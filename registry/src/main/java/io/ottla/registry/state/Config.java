@@ -85,19 +85,19 @@ public record Config(Map<String, JsonNode> fields) {
         }
     }
 
-    /** The same with this level. */
+    /** A copy of this configuration with this compatibility level. */
     public Config with(CompatibilityLevel level) {
         ObjectNode change = JsonText.object();
         change.put(LEVEL, level.name());
         return changedBy(change);
     }
 
-    /** The same, with the level BACKWARD if it has none. */
+    /** This configuration, with the level BACKWARD if it has none. */
     Config withDefaultLevel() {
         return level().isPresent() ? this : with(CompatibilityLevel.BACKWARD);
     }
 
-    /** The same, with unset fields taken from the parent. An alias is not inherited. */
+    /** A copy of this configuration whose unset fields come from the parent. An alias is not inherited. */
     Config inheriting(Config parent) {
         Map<String, JsonNode> merged = new LinkedHashMap<>(parent.fields);
         merged.remove("alias");

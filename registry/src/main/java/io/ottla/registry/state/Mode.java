@@ -9,7 +9,7 @@ public enum Mode {
     READWRITE,
     /** Nothing may be registered or deleted. */
     READONLY,
-    /** The same, under an older name. */
+    /** An older name of {@link #READONLY}. */
     READONLY_OVERRIDE,
     /** Schemas come with the ids they have elsewhere. */
     IMPORT,

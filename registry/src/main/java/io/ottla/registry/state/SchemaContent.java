@@ -35,12 +35,12 @@ public record SchemaContent(
         return new SchemaContent(type, text, List.of(), null, null);
     }
 
-    /** The same with another text. */
+    /** A copy of this content with another text. */
     public SchemaContent withText(String other) {
         return new SchemaContent(type, other, references, metadata, ruleSet);
     }
 
-    /** The same with other metadata and rules. */
+    /** A copy of this content with other metadata and rules. */
     SchemaContent withContract(@Nullable JsonNode otherMetadata, @Nullable JsonNode otherRules) {
         return new SchemaContent(type, text, references, otherMetadata, otherRules);
     }

@@ -22,7 +22,7 @@ public record SchemaVersion(
         this(subject, version, id, content, deleted, timestamp, Guids.standard(content));
     }
 
-    /** The same, deleted softly. */
+    /** A copy of this version that is soft-deleted. */
     public SchemaVersion asDeleted() {
         return new SchemaVersion(subject, version, id, content, true, timestamp, guid);
     }

@@ -34,7 +34,7 @@ public record SubjectName(String context, String name) implements Comparable<Sub
         return within(DEFAULT_CONTEXT, text);
     }
 
-    /** The same where a text without a context means one in the given context. */
+    /** Like {@link #of}, but a text without a context names a subject in the given context. */
     public static SubjectName within(String context, String text) {
         int end = text.startsWith(":.") ? text.indexOf(':', 1) : -1;
         return end < 0

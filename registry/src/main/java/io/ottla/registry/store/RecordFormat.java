@@ -120,7 +120,7 @@ final class RecordFormat {
         return RecordReader.read(name, content, timestamp);
     }
 
-    /** The same, but empty for a record that is not the registry's. The registry skips such a record too, and warns of it. */
+    /** Like {@link #decode}, but empty for a record that is not the registry's. The registry skips such a record too, and warns of it. */
     static Optional<LogEntry> decodeIfOwn(String key, @Nullable String value) {
         try {
             return decode(key, value, 0);

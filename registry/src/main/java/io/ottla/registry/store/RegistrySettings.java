@@ -25,7 +25,7 @@ public record RegistrySettings(ClusterClients clients, String topic, int replica
         return of(clients, REPLICAS, TIMEOUT_MS);
     }
 
-    /** The same with another replication factor and timeout. */
+    /** Like {@link #of(ClusterClients)}, but with this replication factor and timeout. */
     public static RegistrySettings of(ClusterClients clients, int replicas, int timeoutMs) {
         return new RegistrySettings(clients, TOPIC, replicas, Duration.ofMillis(timeoutMs), 10 << 20);
     }

@@ -41,7 +41,7 @@ public final class RegistryConnection {
         this(addresses, credentials, connectWithin, answerWithin, Retries.NONE);
     }
 
-    /** The same, but it asks all addresses again when none has worked. */
+    /** A connection to one or more addresses of one registry. When none has worked, it asks them all again, as {@code retries} allows. */
     public RegistryConnection(
             List<URI> addresses,
             RegistryCredentials credentials,

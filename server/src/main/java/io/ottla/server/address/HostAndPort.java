@@ -25,7 +25,7 @@ public record HostAndPort(String host, int port) {
         }
     }
 
-    /** The same as other nodes are told it: {@code localhost}, and an address of IPv6, are one address however they are written. */
+    /** This address as other nodes are told it. All spellings of {@code localhost}, or of an IPv6 address, give one result. */
     public NodeAddress nodeAddress() {
         if (host.indexOf(':') >= 0) {
             return new NodeAddress(inFull(host), port);
@@ -72,7 +72,7 @@ public record HostAndPort(String host, int port) {
         throw new IllegalArgumentException("'" + text + "' is not HOST:PORT; a port is at most " + PORT_MAX);
     }
 
-    /** The same host with another port: what {@code port 0} became once it was bound. */
+    /** A copy of this address with another port, such as the one that {@code port 0} became when it was bound. */
     public HostAndPort withPort(int boundPort) {
         return new HostAndPort(host, boundPort);
     }

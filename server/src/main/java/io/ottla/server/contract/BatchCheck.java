@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The full check of one batch. It works in slices, between which other producers get the thread. One thread at a time. */
 final class BatchCheck implements AutoCloseable {
     /** How long a batch waits for the registry. A contract that only counts delays a batch by about this much at most. */
-    static final long PATIENCE_MS = 5_000;
+    static final long REGISTRY_TIMEOUT_MS = 5_000;
 
     private static final long LONGEST_MS = 30_000;
     private static final long SLICE_MS = 20;
@@ -68,7 +68,7 @@ final class BatchCheck implements AutoCloseable {
         this.registry = registry;
         this.memory = memory;
         findings = new Findings(batch, contract.refuses(), counts);
-        long own = arrivedMs + (contract.refuses() ? LONGEST_MS : PATIENCE_MS);
+        long own = arrivedMs + (contract.refuses() ? LONGEST_MS : REGISTRY_TIMEOUT_MS);
         deadlineMs = batch.acknowledged() ? Math.min(own, batch.deadlineMs()) : own;
         verdict = ContractSettings.isOn(batch.settings()) ? null : Verdict.PASSED;
     }

@@ -133,7 +133,7 @@ final class ContractChecks implements Contracts, AutoCloseable {
             return Optional.empty();
         }
         boolean upToDate = registry.catchUp()
-                .completeOnTimeout(false, BatchCheck.PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(false, BatchCheck.REGISTRY_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .join();
         failedAtMs = upToDate ? Long.MIN_VALUE : Uptime.ms();
         return upToDate ? judgeInTurn(principal, contract, read) : Optional.empty();
@@ -168,7 +168,8 @@ final class ContractChecks implements Contracts, AutoCloseable {
             return faults;
         };
         return CompletableFuture.supplyAsync(registry::catchUp, threads)
-                .thenCompose(read -> read.completeOnTimeout(false, BatchCheck.PATIENCE_MS, TimeUnit.MILLISECONDS))
+                .thenCompose(
+                        read -> read.completeOnTimeout(false, BatchCheck.REGISTRY_TIMEOUT_MS, TimeUnit.MILLISECONDS))
                 .thenCompose(_ ->
                         slowTurns.hold(NEW_CONTRACTS, threads, () -> CompletableFuture.supplyAsync(search, threads)))
                 .exceptionally(failure -> {
@@ -267,7 +268,7 @@ final class ContractChecks implements Contracts, AutoCloseable {
             }
             long leftMs = check.deadlineMs() - Uptime.ms();
             var _ = registry.catchUp()
-                    .completeOnTimeout(false, Math.min(BatchCheck.PATIENCE_MS, leftMs), TimeUnit.MILLISECONDS)
+                    .completeOnTimeout(false, Math.min(BatchCheck.REGISTRY_TIMEOUT_MS, leftMs), TimeUnit.MILLISECONDS)
                     .thenAcceptAsync(
                             read -> {
                                 failedAtMs = read ? Long.MIN_VALUE : Uptime.ms();

@@ -30,7 +30,7 @@ public record NodeFlags(
         set = Map.copyOf(set);
     }
 
-    /** The same with one more setting. */
+    /** A copy of these flags with one more setting. */
     public NodeFlags with(String name, String value) {
         Map<String, String> more = new HashMap<>(set);
         more.put(name, value);

@@ -66,12 +66,12 @@ public record NodeOptions(
                 Map.of());
     }
 
-    /** The same on ports that are free now: for tests, of which many run at once. */
+    /** A copy of these options with ports that are free now: for tests, of which many run at once. */
     public NodeOptions onFreePorts() {
         return withPorts(0, 0, 0);
     }
 
-    /** The same on these ports. */
+    /** A copy of these options with these ports. */
     public NodeOptions withPorts(int kafkaPort, int httpPort, int akkaPort) {
         return new NodeOptions(
                 mode,
@@ -84,17 +84,17 @@ public record NodeOptions(
                 firstUser);
     }
 
-    /** The same in the cluster that is found so. */
+    /** A copy of these options that finds its cluster through {@code otherJoin}. */
     public NodeOptions withJoin(JoinOptions otherJoin) {
         return new NodeOptions(mode, dataDir, kafka, http, akka, otherJoin, settings, firstUser);
     }
 
-    /** The same with other settings. */
+    /** A copy of these options with other settings. */
     public NodeOptions withSettings(Map<String, String> otherSettings) {
         return new NodeOptions(mode, dataDir, kafka, http, akka, join, otherSettings, firstUser);
     }
 
-    /** The same with a first user. */
+    /** A copy of these options with a first user. */
     public NodeOptions withFirstUser(FirstUser user) {
         return new NodeOptions(mode, dataDir, kafka, http, akka, join, settings, Optional.of(user));
     }

@@ -36,7 +36,7 @@ public record NodeSettings(BrokerSettings broker, List<Path> logDirs, Optional<I
         return of(options, options.dataDir().resolve("certificates"));
     }
 
-    /** The same for a node that issues its certificate into this folder, if it has the cluster key. */
+    /** Like {@link #of(NodeOptions)}, but a node that has the cluster key issues its certificate into this folder. */
     public static NodeSettings of(NodeOptions options, Path certificates) {
         Map<String, String> given = new HashMap<>(prepare(options.settings()));
         if (given.containsKey(SecureDefaults.KEY_FILE)) {

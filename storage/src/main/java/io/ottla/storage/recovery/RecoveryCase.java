@@ -13,18 +13,31 @@ import java.util.List;
 
 /** What recovery does with one range. Exactly one case fits each combination of a finding, a note and a place. */
 public enum RecoveryCase {
+    /** The batches are intact, or are trusted without a read. */
     INTACT(Result.RECORDS, Bytes.STAY),
+    /** Offsets are missing where the notes list a gap. */
     NOTED_GAP(Result.GAP, Bytes.STAY),
+    /** Flushed offsets are missing, and the log has no notes or they list the gap beside another segment size. */
     ASSUMED_GAP(Result.GAP, Bytes.STAY),
+    /** Offsets are missing before the first segment, or in a flushed range or noted hole that no gap explains. */
     MISSING_RECORDS(Result.HOLE, Bytes.STAY),
+    /** A segment that is not read whole has damage that the notes list, or ends within a batch. */
     KNOWN_DAMAGE(Result.HOLE, Bytes.STAY),
+    /** Bytes are damaged or unusable in a flushed range or a noted hole, so a power failure cannot explain the loss. */
     DAMAGED_RECORDS(Result.HOLE, Bytes.SET_ASIDE),
+    /** Offsets are missing that were not all flushed, and the notes list neither a gap nor a hole for them. */
     LOST_TAIL(Result.END, Bytes.STAY),
+    /** A file ends with bytes that are no intact batch and were never flushed. */
     TORN_WRITE(Result.END, Bytes.DELETED),
+    /** Intact batches follow damage that is neither flushed nor known to be committed, or an unflushed last batch is doubtful. */
     UNFLUSHED_DAMAGE(Result.END, Bytes.SET_ASIDE),
+    /** Damage is partly flushed, or is committed and followed by intact batches, or a doubtful last batch was at least partly flushed. */
     DAMAGED_TAIL(Result.END, Bytes.SET_ASIDE),
+    /** Bytes are unusable in a range that is neither wholly flushed nor a noted hole. */
     UNUSABLE_TAIL(Result.END, Bytes.SET_ASIDE),
+    /** An earlier range has ended the log, or the segment begins within the one before it. */
     BEHIND_END(Result.DROPPED, Bytes.SET_ASIDE),
+    /** The whole log ends below its start offset. */
     BELOW_START(Result.DROPPED, Bytes.SET_ASIDE);
 
     /** What the range is in the recovered log. */

@@ -47,12 +47,12 @@ public final class MetricGroup {
         removals.add(() -> registry.removeMetric(name(name)));
     }
 
-    /** The same group for sensors of another recording level. They are removed with this group. */
+    /** A child of this group for sensors of another recording level. They are removed with this group. */
     public MetricGroup at(Sensor.RecordingLevel other) {
         return child(group, Map.of(), other);
     }
 
-    /** The same group with further tags. It is removed with this group. */
+    /** A child of this group with further tags. It is removed with this group. */
     public MetricGroup with(Map<String, String> moreTags) {
         return child(group, moreTags, level);
     }

@@ -16,7 +16,7 @@ public final class TopicLookup {
         return untilFound(time, METADATA_LAG_MS, lookup, hasTopics);
     }
 
-    /** The same with another limit. */
+    /** The first result that has the topics, or the last one after about {@code limitMs}. Blocks. */
     public static <T> T untilFound(Time time, long limitMs, Supplier<T> lookup, Predicate<T> hasTopics) {
         T result = lookup.get();
         for (long waitedMs = 0; waitedMs < limitMs && !hasTopics.test(result); waitedMs += BACKOFF_MS) {

@@ -86,7 +86,7 @@ public class Cursor<K, V> implements KeyValueIterator<K, V> {
         }
     }
 
-    /** The same entries with the type that window stores return. */
+    /** The entries as the iterator type that window stores return. */
     public static <V> WindowStoreIterator<V> byTime(KeyValueIterator<Long, V> entries) {
         return new ByTime<>(entries);
     }

@@ -110,7 +110,7 @@ public enum ValueFormat {
         return hasHeaders ? HeaderBlock.length(stored) : 0;
     }
 
-    /** The same stored value in another format. Null stays null. */
+    /** Converts a stored value from this format to another. Null stays null. */
     public byte @Nullable [] convert(byte @Nullable [] stored, ValueFormat target) {
         return stored == null || target == this
                 ? stored
@@ -155,7 +155,7 @@ public enum ValueFormat {
         };
     }
 
-    /** The same object in another format. Null stays null. */
+    /** Converts an object from this format to another. Null stays null. */
     public @Nullable Object rewrap(@Nullable Object wrapped, ValueFormat target) {
         return wrapped == null || target == this
                 ? wrapped

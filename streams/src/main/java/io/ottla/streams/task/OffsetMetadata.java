@@ -69,7 +69,7 @@ public final class OffsetMetadata {
         return read(text).marks();
     }
 
-    /** The same time and progress with these marks. */
+    /** The metadata with these marks. Its time and progress stay. */
     public static String withMarks(String text, Marks marks) {
         Content content = read(text);
         return write(new Content(content.time(), content.progress(), marks));

@@ -38,7 +38,7 @@ public record Origin(
                 source.sourceRawValue());
     }
 
-    /** The same origin without the bytes of its record, for keeping it in a cache. */
+    /** The origin of a record without the record's bytes, for keeping it in a cache. */
     public static Origin withoutBytes(RecordContext source) {
         return new Origin(
                 source.topic(), source.partition(), source.offset(), source.timestamp(), source.headers(), null, null);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class ResetPolicies {
     private ResetPolicies() {}
 
-    /** The same policy in the current type; null stays null. */
+    /** Converts a policy to the current type; null stays null. */
     @SuppressWarnings("deprecation") // Converting the deprecated type is the purpose.
     public static @Nullable AutoOffsetReset of(Topology.@Nullable AutoOffsetReset policy) {
         if (policy == null) {

@@ -21,7 +21,7 @@ public record NodeSpec(
     /** The entry with that user's password. */
     public static final String FIRST_PASSWORD = "testkit.first.password";
 
-    /** The same with some settings added or replaced. */
+    /** A copy of this specification with some settings added or replaced. */
     public NodeSpec with(Map<String, String> changes) {
         Map<String, String> changed = new HashMap<>(settings);
         changed.putAll(changes);

@@ -44,7 +44,7 @@ public final class Execution implements AutoCloseable {
         return executes;
     }
 
-    /** Of this cluster's folder. */
+    /** The keys of this cluster's folder. */
     public Keys keys() {
         return new Keys(context.node().clusterId());
     }

@@ -120,7 +120,7 @@ public record TierContext(PartContext node, Broker broker, Supplier<Optional<Tie
         return new TopicIdPartition(image().tiers().storedAs(id.topicId()).orElse(id.topicId()), id.topicPartition());
     }
 
-    /** Of a tiered partition, or of a partition's copy. */
+    /** The pointer of a tiered partition, or of a partition's copy. */
     public TierPointer pointer(TopicIdPartition id) {
         return image().tiers().topic(storedAs(id).topicId()).pointer(id.partition());
     }
@@ -167,7 +167,7 @@ public record TierContext(PartContext node, Broker broker, Supplier<Optional<Tie
         return openAdmin(node.clients());
     }
 
-    /** The same for a job. The client has the node's rights, and the audit log names the job's caller. */
+    /** A client for a job. It has the node's rights, and the audit log names the job's caller. Blocks. */
     Admin openAdmin(Job job) throws IOException {
         return openAdmin(node.clients().workingFor(job.caller));
     }

@@ -30,12 +30,12 @@ import org.apache.kafka.common.Uuid;
 /**
  * The deleted topics and replaced copies that the backup still keeps. Blocks.
  *
- * @param copy the id of the only one that is meant
+ * @param copy selects only the copy with this id
  */
 public record KeptCopies(Optional<String> topic, Optional<String> copy) {
     private static final List<String> RETENTION = List.of("retention.ms", "retention.bytes");
 
-    /** Those that are meant, the one that was written last first. */
+    /** The selected copies, the most recently written first. */
     private List<FoundTopic> find(Execution on, TiersImage tiers) throws IOException {
         Wish wish = new Wish(topic, false, false, false);
         List<String> folders = tiers.tombstones().keySet().stream()
@@ -91,7 +91,7 @@ public record KeptCopies(Optional<String> topic, Optional<String> copy) {
                                         sinceMs + Math.min(on.context().backup().keepMs(), Long.MAX_VALUE - sinceMs)));
     }
 
-    /** Surveys the newest one, to come back under its own name or this one. Without a topic, it lists all. */
+    /** Surveys the newest kept copy for a restore under its own name, or under {@code as}. Without a topic, lists all kept copies. */
     Optional<Survey> survey(Execution on, Optional<String> as, boolean acceptsLoss) throws IOException {
         Job job = on.job();
         Survey.Here here = Survey.Here.of(on.context());
@@ -182,7 +182,7 @@ public record KeptCopies(Optional<String> topic, Optional<String> copy) {
                 Optional.empty()));
     }
 
-    /** Lets the objects of the topic's kept copies go now. */
+    /** Has the brokers delete the objects of the topic's kept copies now. */
     public void erase(Execution on) throws IOException {
         TiersImage tiers = on.context().image().tiers();
         Plan plan = new Plan();

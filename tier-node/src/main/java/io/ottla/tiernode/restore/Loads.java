@@ -20,13 +20,13 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
-/** Waits until restored partitions have their records on the disks. The leaders load them, also without this job. */
+/** Waits until restored partitions have loaded their records onto the disks. The leaders go on loading even if this job ends. */
 record Loads(StatusCollector statuses, Map<TopicPartition, Long> ends) implements Action {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final long ASK_EVERY_MS = 2_000;
 
-    /** A topic that stays blocked for so long fails. */
-    private static final long PATIENCE_MS = 20_000;
+    /** The job reports a topic as failed when its loading stays blocked for this long. */
+    private static final long BLOCKED_TIMEOUT_MS = 20_000;
 
     @Override
     public void apply(Execution on) throws IOException {
@@ -54,7 +54,8 @@ record Loads(StatusCollector statuses, Map<TopicPartition, Long> ends) implement
                 problems.keySet().retainAll(waiting);
                 blockedSinceMs.keySet().retainAll(problems.keySet());
                 problems.forEach((name, problem) -> {
-                    if (Uptime.ms() - blockedSinceMs.computeIfAbsent(name, first -> Uptime.ms()) >= PATIENCE_MS) {
+                    if (Uptime.ms() - blockedSinceMs.computeIfAbsent(name, first -> Uptime.ms())
+                            >= BLOCKED_TIMEOUT_MS) {
                         blocked.add(name);
                         on.job().fail("topic", name, "it is not loaded yet, and its leaders go on trying: " + problem);
                     }

@@ -322,7 +322,10 @@ record LostCluster(Execution on, String from, Wish wish) {
                 rules.acls().map(Set::copyOf));
     }
 
-    /** With the secrets, if this node has their key. Empty if it has not, and the operator has not given them up. */
+    /**
+     * The saved settings, with the secrets if this node has their key. Empty if it lacks the key and the operator has not given the secrets
+     * up.
+     */
     private Optional<StatePart.Settings> settings(StatePart.Backup backup) throws IOException {
         BackupSettings own = on.context().backup();
         if (!backup.leftOut().isEmpty()) {

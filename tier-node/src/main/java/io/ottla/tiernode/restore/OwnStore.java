@@ -134,7 +134,7 @@ record OwnStore(Execution on, StatusCollector statuses, Wish wish) {
                 new TopicPartition(topic, one.partition()), one.pointer().next(), Math::max));
     }
 
-    /** Those of the present copies, and of the replaced ones. */
+    /** The folders of the present copies and of the replaced ones. */
     private List<String> copyFolders(MetadataImage image) {
         TiersImage tiers = image.tiers();
         return Stream.concat(

@@ -41,7 +41,7 @@ public final class Restore implements Job.Work {
         return new Restore(statuses, on -> new OwnStore(on, statuses, wish).survey());
     }
 
-    /** Brings a kept copy back, under its own name or this one. Without a topic, it lists all. */
+    /** Restores a kept copy under its own name, or under {@code as}. Without a topic, lists all kept copies. */
     public static Restore ofKept(StatusCollector statuses, KeptCopies kept, Optional<String> as, boolean acceptsLoss) {
         return new Restore(statuses, on -> kept.survey(on, as, acceptsLoss));
     }

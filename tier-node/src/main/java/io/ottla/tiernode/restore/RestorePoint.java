@@ -34,7 +34,7 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
     /** A state with its tiered topics, by their folders, and the log ends of those that had no copy, by their names. */
     record Saved(StateIndex index, Map<String, StatePart.Tiered> topics, Map<String, List<Long>> uncopied) {}
 
-    /** Without the states of the cluster that has this store id. */
+    /** Reads the saved states, except those of the cluster that has this store id. */
     static RestorePoint of(SavedStates states, String ownStoreId) throws IOException {
         List<Saved> saved = new ArrayList<>();
         for (StateIndex index : states.allExcept(ownStoreId)) {

@@ -49,7 +49,7 @@ record SchemaSurvey(Execution on, SavedStates states) {
         }
     }
 
-    /** The same for this cluster's states. With an accepted loss, the store gives up the schemas that cannot come back. */
+    /** Like {@link #ofLost}, but for this cluster's states. With an accepted loss, the store gives up the schemas that cannot come back. */
     Optional<Survey.Schemas> ofOwn(Wish wish) throws IOException {
         List<StateIndex> later =
                 wish.topic().isEmpty() ? states.keptAndNewest(on.context().storeId()) : List.of();

@@ -35,11 +35,11 @@ import org.apache.kafka.common.Uuid;
 public record Flush(TierContext context, StatusCollector statuses, Optional<String> topic) implements Job.Work {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    /** A new leader has not heard of the flush. */
+    /** The flush is requested again at this interval, because a new leader has not heard of it. */
     private static final long ASK_EVERY_MS = 5_000;
 
-    /** A partition that stays blocked for so long fails. */
-    private static final long PATIENCE_MS = 20_000;
+    /** The job reports a partition as failed when it stays blocked for this long. */
+    private static final long BLOCKED_TIMEOUT_MS = 20_000;
 
     @Override
     public void run(Execution on) throws IOException {
@@ -112,7 +112,7 @@ public record Flush(TierContext context, StatusCollector statuses, Optional<Stri
                         + " are saved");
     }
 
-    /** An operator deletes a lost cluster's folder after a flush, so that must not be the only copy of a topic (safety rule D6). */
+    /** An operator deletes a lost cluster's folder after a flush, so that folder must not have a topic's only copy (safety rule D6). */
     private void requireOwnCopy(Job job, TiersImage tiers, TopicImage one, Keys keys) {
         TopicBackup backup = tiers.backup(one.id());
         boolean isOfAnother = backup.origin()
@@ -128,7 +128,7 @@ public record Flush(TierContext context, StatusCollector statuses, Optional<Stri
         }
     }
 
-    /** A pointer says what was put. Only a listing shows what is there. */
+    /** Whether the store has all objects of a topic. A pointer says what was uploaded, and only a listing shows what is there. */
     private static boolean isWhole(Job job, Map<TopicIdPartition, PartitionCheck> checks, TopicImage one) {
         boolean whole = true;
         for (TopicIdPartition id : TierContext.partitions(one)) {
@@ -191,7 +191,7 @@ public record Flush(TierContext context, StatusCollector statuses, Optional<Stri
             String reason = reasons.get(id.topicPartition());
             if (reason != null
                     && Uptime.ms() - blockedSinceMs.computeIfAbsent(id.topicPartition(), first -> Uptime.ms())
-                            >= PATIENCE_MS) {
+                            >= BLOCKED_TIMEOUT_MS) {
                 waiting.remove(id);
                 job.fail(
                         "partition",

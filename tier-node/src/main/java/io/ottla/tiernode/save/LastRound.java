@@ -21,10 +21,10 @@ public record LastRound(TierContext context, StatusCollector statuses) {
     /** A new topic has a problem until it has its copy. Any other problem is not waited for. */
     private static final long PROBLEMS_PASS_MS = 1_000;
 
-    /** More topics are copied by one request for all. */
+    /** With more topics than this, one request flushes all topics. */
     private static final int MOST_ONE_BY_ONE = 20;
 
-    /** Ends within this time, also if the store fails. */
+    /** Runs the last round for these topics. The stage ends within the given time, even if the store fails. */
     public CompletionStage<?> of(List<Uuid> topicIds, Duration within) {
         MetadataImage image = context.image();
         BackupSettings backup = context.backup();

@@ -58,7 +58,7 @@ record SavedGroups(Admin admin, MetadataImage image) {
         }
     }
 
-    /** A list of groups succeeds without those whose coordinator is missing. */
+    /** Throws if a coordinator is missing. A listing of groups would succeed without that coordinator's groups. */
     static void requireCoordinators(MetadataImage image) throws IOException {
         for (TopicImage topic : Stream.of(Topic.GROUP_METADATA_TOPIC_NAME, Topic.SHARE_GROUP_STATE_TOPIC_NAME)
                 .flatMap(name -> image.topics().topic(name).stream())

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /** The dynamic settings, the links and the users, as a state has them. */
 public final class SavedSettings {
-    /** A restored link must not go on with a promote, because that would freeze its source. */
+    /** The notes of a link that are not saved. A restored link must not continue a promote, because that would freeze its source. */
     private static final Pattern PASSING_NOTE =
             Pattern.compile("keeper\\.(promote|deadline|swap|skip_groups|stall|warning|problem)\\..*");
 

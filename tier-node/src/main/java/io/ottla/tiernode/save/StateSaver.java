@@ -43,19 +43,19 @@ import org.apache.kafka.common.internals.Topic;
 /**
  * Saves the cluster's state in the store while a topic is tiered or the backup is on. The first broker that has found the store does it at an
  * interval. The leader of the registry's topic does it after each change there, because records name their schemas.
- * With a backup, a change of users, ACLs or quotas is saved soon too. Two may overlap.
+ * With a backup, a change of users, ACLs or quotas is saved soon too. Two saves may overlap.
  * Thread-safe.
  */
 public final class StateSaver implements WarningSource {
     public static final String INTERVAL = "ottla.tier.state.interval.ms";
 
-    /** Before a broker's first attempt, and after one that has failed. */
+    /** The delay before a broker's first attempt, and after a failed attempt. */
     private static final long SOON_MS = 30_000;
 
     private static final Duration LOG_ENDS_WITHIN = Duration.ofSeconds(10);
     private static final long HANGS_AFTER_MS = 5 * 60_000;
 
-    /** Changes of the registry make saves take at most about a tenth of the time. */
+    /** The pause after a save, as a multiple of its duration. So saves for registry changes take at most about a tenth of the time. */
     private static final int PAUSE_PER_SAVING = 10;
 
     /** A restore goes further back while records of a repartition topic are under way. */

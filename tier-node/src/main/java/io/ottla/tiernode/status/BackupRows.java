@@ -65,7 +65,7 @@ public record BackupRows(TierContext context) {
                 .toList();
     }
 
-    /** Whether the status of this topic, or of the cluster, has such a part. */
+    /** Whether the status of this topic, or of the cluster, has a part about the backup. */
     public boolean exist(Optional<String> topic) {
         return topics(context.image(), topic).findAny().isPresent() || (topic.isEmpty() && context.backsUp());
     }

@@ -120,7 +120,7 @@ public record StatusCollector(TierContext context, PeerClient peers, Supplier<Op
         return collect(topic, false);
     }
 
-    /** The same, and each broker seals and copies what it leads. */
+    /** Like {@link #collect(Optional)}, but each broker also seals and copies the partitions that it leads. */
     public CompletableFuture<TierStatus> flush(Optional<String> topic) {
         return collect(topic, true);
     }

@@ -50,7 +50,7 @@ public record TierStatus(
             long keepMs,
             boolean lacksUsers,
             List<TopicRow> topics) {
-        /** The same with only these rows. */
+        /** A copy of this status with only these rows. */
         public Backup with(List<TopicRow> rows) {
             return new Backup(wholeMs, recordsWholeMs, keepMs, lacksUsers, rows);
         }

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /**
  * The leader's log, for one round of its backup. The round copies the active segment too, and changes nothing in the log.
  *
- * @param log as it is now; empty once the leadership has ended. Any thread
+ * @param log gives the log's current view; empty once the leadership has ended. Any thread
  * @param inlines whether the manifest may hold a small last entry, so that a round is one write
  * @param renews whether the copy is to be made anew in any case
  */
@@ -91,7 +91,7 @@ public record BackupSource(
         return CopyRules.hasTombstones(config, wallMs.getAsLong() - sinceMs);
     }
 
-    /** The view with which the round goes on after retention or compaction has taken a segment. */
+    /** The view with which the round continues after retention or compaction has removed a segment. */
     @SuppressWarnings("ReferenceEquality") // every change of a log publishes another view
     private LogView successor(LogView view, boolean mayGoOn) throws ProgressListener.Voided {
         return log.get()

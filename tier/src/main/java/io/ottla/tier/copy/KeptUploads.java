@@ -25,7 +25,7 @@ public final class KeptUploads {
     /** By the digest of the summary. */
     private final Map<String, String> stems = new HashMap<>();
 
-    /** By the digest of the chunks in clear. */
+    /** Keyed by the digest of the unencrypted chunks. */
     private final Map<String, String> salts = new HashMap<>();
 
     private final Set<String> finished = new HashSet<>();

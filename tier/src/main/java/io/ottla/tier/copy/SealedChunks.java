@@ -11,7 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** Encrypts the chunks of one entry. It holds one in memory at a time, and gives the same bytes each time. */
+/** Encrypts the chunks of one entry. It holds one chunk in memory at a time, and gives the same bytes each time. */
 record SealedChunks(SegmentExport export, BackupKey key, String salt) {
 
     /** The range with the size and the checksum that it has in the store. */
@@ -21,7 +21,7 @@ record SealedChunks(SegmentExport export, BackupKey key, String salt) {
                 range.firstOffset(), range.nextOffset(), 0, sealed.length, range.maxTimestampMs(), checksum(sealed));
     }
 
-    /** A truncation may have put other bytes there, and those must not be encrypted with the same number. */
+    /** Encrypts a range. After a truncation the range may have other bytes, which must not be encrypted with the same nonce. */
     private byte[] seal(BatchRange range) throws IOException {
         byte[] clear = export.bytes(range.position(), range.bytes()).readNBytes(range.bytes());
         if (checksum(clear) != range.checksum() || export.isOutdated()) {

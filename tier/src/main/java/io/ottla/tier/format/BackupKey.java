@@ -27,17 +27,17 @@ public final class BackupKey {
 
     private final SecretKeySpec secret;
 
-    /** Of the text in the settings. */
+    /** The key that this text in the settings gives. */
     public BackupKey(String text) {
         secret = new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
     }
 
-    /** Tells this key from others, and nothing of it. */
+    /** An id that distinguishes this key from others, and reveals nothing about the key. */
     public String id() {
         return HexFormat.of().formatHex(derived("id"), 0, ID_BYTES);
     }
 
-    /** A secret for seals that a restored cluster can verify. It tells nothing of the key. */
+    /** A secret for seals that a restored cluster can verify. It reveals nothing about the key. */
     public byte[] ofSeals() {
         return derived("seals");
     }
@@ -58,7 +58,7 @@ public final class BackupKey {
         }
     }
 
-    /** The bytes in clear. Empty if they were changed, or were encrypted with another key. */
+    /** The decrypted bytes. Empty if they were changed, or were encrypted with another key. */
     Optional<byte[]> open(String salt, long number, byte[] sealed) {
         try {
             return Optional.of(cipher(Cipher.DECRYPT_MODE, salt, number).doFinal(sealed));

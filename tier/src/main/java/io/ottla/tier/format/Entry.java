@@ -45,7 +45,7 @@ public record Entry(
         }
     }
 
-    /** One in clear, with objects of its own. */
+    /** An unencrypted entry with objects of its own. */
     public Entry(
             long firstOffset,
             long nextOffset,
@@ -73,7 +73,7 @@ public record Entry(
         return keyId.stream().toList();
     }
 
-    /** The same that also answers for the offsets from this one on. */
+    /** A copy of this entry that also covers the offsets from this one on. */
     public Entry from(long offset) {
         return new Entry(
                 Math.min(offset, firstOffset),
@@ -88,7 +88,7 @@ public record Entry(
                 inline);
     }
 
-    /** The same with objects of its own. */
+    /** A copy of this entry that has objects of its own, under this stem. */
     public Entry storedAt(String other) {
         return new Entry(
                 firstOffset,
@@ -108,7 +108,7 @@ public record Entry(
         return maxTimestampMs >= 0 ? Math.max(maxTimestampMs, lastLateMs) : writtenMs;
     }
 
-    /** The same with another time for retention. */
+    /** A copy of this entry whose retention counts from this time. */
     public Entry withNewestMs(long timeMs) {
         return new Entry(firstOffset, nextOffset, bytes, maxTimestampMs, timeMs, stem, pieces, checksum, keyId, inline);
     }

@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 /**
  * The keys that a node can decrypt with. Any thread.
  *
- * @param current encrypts what is new
+ * @param current the key that encrypts new data
  * @param lost the ids of the keys that the operator has given up
  */
 public record Keyring(Optional<BackupKey> current, List<BackupKey> former, Set<String> lost) {
-    /** Reads only what is in clear. */
+    /** A keyring without keys, which reads only unencrypted data. */
     public static final Keyring NONE = new Keyring(Optional.empty(), List.of(), Set.of());
 
     private List<BackupKey> all() {
@@ -30,7 +30,7 @@ public record Keyring(Optional<BackupKey> current, List<BackupKey> former, Set<S
         return find(keyId).isPresent();
     }
 
-    /** The bytes in clear. Fails with DAMAGED if no key fits. */
+    /** The decrypted bytes. Fails with DAMAGED if no key fits. */
     public byte[] open(String salt, long number, byte[] sealed) throws StoreException {
         for (BackupKey key : all()) {
             Optional<byte[]> clear = key.open(salt, number, sealed);

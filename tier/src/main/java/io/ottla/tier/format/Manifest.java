@@ -52,7 +52,7 @@ public record Manifest(
         this(topic, writtenMs, start, end, epochs, pages, entries, adopted, List.of(), Optional.empty());
     }
 
-    /** The same of a topic with other facts. */
+    /** A copy of this manifest with other topic facts. */
     public Manifest of(TopicFacts other) {
         return new Manifest(other, writtenMs, start, end, epochs, pages, entries, adopted, origin, wholeMs);
     }

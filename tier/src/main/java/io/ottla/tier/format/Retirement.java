@@ -10,12 +10,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Since when a topic's folder is only kept, and why. Both stand in a key, because no object may change (safety rule T3). */
+/**
+ * Since when a topic's folder is kept but not in use, and why. Both are part of an object's key, because no object may change (safety rule
+ * T3).
+ */
 public record Retirement(Tombstone.Kept why, long sinceMs) {
     private static final String FOLDER = "/retired";
     private static final Pattern KEY = Pattern.compile(".*" + FOLDER + "/(DELETED|REPLACED)-(\\d{1,18})");
 
-    /** The latest one of a topic's folder. */
+    /** The latest retirement of a topic's folder. */
     public static Optional<Retirement> of(ObjectStore store, String topicFolder) throws IOException {
         List<Retirement> found = new ArrayList<>();
         store.list(topicFolder + FOLDER, object -> {
@@ -32,7 +35,7 @@ public record Retirement(Tombstone.Kept why, long sinceMs) {
         return KEY.matcher(key).matches();
     }
 
-    /** Its object in a topic's folder. */
+    /** The key of this retirement's object in a topic's folder. */
     public String key(String topicFolder) {
         return topicFolder + FOLDER + "/" + why + "-" + sinceMs;
     }

@@ -37,7 +37,7 @@ public record Summary(
         arrivals = List.copyOf(Objects.requireNonNullElse(arrivals, List.of()));
     }
 
-    /** Of an entry in clear, without late records. */
+    /** The summary of an unencrypted entry without late records. */
     public Summary(List<Chunk> chunks, List<AbortedTransaction> aborted, byte[] producers) {
         this(chunks, aborted, producers, Optional.empty(), List.of(), Optional.empty(), List.of());
     }

@@ -29,15 +29,15 @@ public record TopicFacts(
         Map<String, String> settings,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Backup> backup) {
 
-    /** The topic that a copy is of, and the id of the key that encrypts the copy; that is empty for one in clear. */
+    /** The id of a copy's topic, and the id of the key that encrypts the copy. The key id is empty for an unencrypted copy. */
     public record Backup(Uuid topicId, String keyId) {}
 
-    /** Of a tiered topic. */
+    /** The facts of a tiered topic. */
     public TopicFacts(String name, int partitions, int replicationFactor, Map<String, String> settings) {
         this(name, partitions, replicationFactor, settings, Optional.empty());
     }
 
-    /** The same for a copy. */
+    /** These facts as the backup's copy of the topic stores them. */
     public TopicFacts as(Backup copy) {
         return new TopicFacts(name, partitions, replicationFactor, settings, Optional.of(copy));
     }
@@ -50,7 +50,7 @@ public record TopicFacts(
     }
 
     /**
-     * Of a topic as it is now. The throttles of moves name brokers, and are left out. Retention is included even if it is the broker's
+     * The current facts of a topic. The throttles of moves name brokers, and are left out. Retention is included even if it is the broker's
      * default, because another cluster's default could delete the restored records.
      */
     public static TopicFacts of(MetadataImage image, TopicImage topic, BrokerSettings broker) {
@@ -67,7 +67,7 @@ public record TopicFacts(
         return new TopicFacts(topic.name(), topic.partitions().size(), topic.replicationFactor(), settings);
     }
 
-    /** The same in every process and version. */
+    /** A hash that is equal in every process and version. */
     public int hash() {
         CRC32C crc = new CRC32C();
         String text = name + "\n" + partitions + "\n" + replicationFactor + "\n" + new TreeMap<>(settings);

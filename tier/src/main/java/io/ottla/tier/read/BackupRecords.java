@@ -18,19 +18,19 @@ public final class BackupRecords {
     private Iterator<Record> records = Collections.emptyIterator();
     private long offset;
 
-    /** Of what this pointer commits. */
+    /** Reads the records that this pointer commits. */
     public BackupRecords(Loader loader, TierPointer pointer) {
         this(loader, pointer, pointer.start());
     }
 
-    /** The same from the batch that has this offset. */
+    /** Reads the records that this pointer commits, from the batch that has this offset on. */
     public BackupRecords(Loader loader, TierPointer pointer, long from) {
         this.loader = loader;
         this.pointer = pointer;
         this.offset = from;
     }
 
-    /** The next one. Waits for the store. */
+    /** The next record. Waits for the store. */
     public Optional<Record> next() throws IOException {
         while (!records.hasNext() && offset < pointer.end()) {
             if (!batches.hasNext()) {

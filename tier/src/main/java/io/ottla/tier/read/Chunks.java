@@ -81,7 +81,7 @@ public record Chunks(
         }));
     }
 
-    /** The same with the bytes as they are stored. It needs no key. */
+    /** Like {@link #load}, but writes the bytes as they are stored. It needs no key. */
     public void copy(ObjectStore store, OutputStream target) throws IOException {
         read(store, new Verifier(target, range -> {}));
     }

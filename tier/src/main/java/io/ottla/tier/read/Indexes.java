@@ -36,7 +36,7 @@ public final class Indexes {
         this(store, cache, Keyring.NONE);
     }
 
-    /** The same with keys for the records. */
+    /** Reads through this cache, and decrypts records with these keys. */
     public Indexes(ObjectStore store, IndexCache cache, Keyring keys) {
         this.keys = keys;
         this.store = store;

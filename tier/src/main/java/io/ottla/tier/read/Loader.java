@@ -16,12 +16,12 @@ import java.util.Optional;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/** Reads a backup's batches in clear, from the first to the last. Waits for the store. */
+/** Reads a backup's batches in order, and decrypts those that are encrypted. Waits for the store. */
 public record Loader(Indexes indexes, SideBySide reads) {
     private static final long BYTES_AT_ONCE = 4 << 20;
     private static final int ENTRIES_AT_ONCE = 1_024;
 
-    /** Reads small entries side by side. */
+    /** A loader that reads small entries in parallel. */
     public Loader(Indexes indexes) {
         this(indexes, SideBySide.ofNode());
     }
@@ -34,7 +34,7 @@ public record Loader(Indexes indexes, SideBySide reads) {
         return continues ? Optional.of(load(load, offset)) : Optional.empty();
     }
 
-    /** The same for a reader that has no log to compare. The pointer may end before its manifest does. */
+    /** Reads the next batches of a load, for a reader that has no log to compare. The pointer may end before its manifest does. */
     public Tiering.Loaded load(TierPointer load, long offset) throws IOException {
         Catalog catalog = indexes.catalog(load.manifest().orElseThrow());
         Entry first = catalog.entryOf(Math.min(offset, load.end() - 1));
@@ -59,7 +59,7 @@ public record Loader(Indexes indexes, SideBySide reads) {
             arrivals.addAll(read.summary().arrivals());
         }
         ByteBuffer batches = between(ByteBuffer.wrap(all.toByteArray()), offset, load.end());
-        // Compaction may have taken the last batches before an end, and their offsets must not be given again.
+        // Compaction may have removed the last batches before an end. Their offsets must not be assigned again.
         return new Tiering.Loaded(
                 batches.hasRemaining()
                         ? batches
@@ -71,7 +71,7 @@ public record Loader(Indexes indexes, SideBySide reads) {
 
     private record Read(Summary summary, ByteArrayOutputStream batches) {}
 
-    /** The first chunks from an offset on. They are all that the entry has, if it is not read alone. */
+    /** Reads an entry's first chunks from an offset on. An entry that is small enough to be read with others is read to its end. */
     private Read read(Entry entry, long offset) throws IOException {
         Summary summary = indexes.summary(entry);
         ByteArrayOutputStream batches = new ByteArrayOutputStream((int) Math.min(entry.bytes(), BYTES_AT_ONCE));

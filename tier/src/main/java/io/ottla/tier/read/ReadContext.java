@@ -11,7 +11,7 @@ public interface ReadContext {
     /** Runs work that waits for the store or the cache's disk. */
     void execute(Runnable work);
 
-    /** The same for the entries of a window, on more threads. No reader's own work waits behind it. */
+    /** Like {@link #execute}, but for the entries of a window, on more threads. No reader's own work waits behind it. */
     void executeAhead(Runnable work);
 
     /** Runs short work after a pause, on any thread. */

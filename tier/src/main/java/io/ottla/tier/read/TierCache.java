@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TierCache {
     /** After so long without its records, a reader is told. */
-    static final long PATIENCE_MS = 30_000;
+    static final long READ_TIMEOUT_MS = 30_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(TierCache.class);
     private static final long MAX_LOAD_BYTES = 16 << 20;
@@ -231,7 +231,7 @@ public final class TierCache {
         demand.awaited = true;
         demand.askedMs = nowMs;
         CompletableFuture<?> attempt = demand.attempt == null ? attempt(partition, pointer, demand) : demand.attempt;
-        return nowMs - demand.sinceMs < PATIENCE_MS
+        return nowMs - demand.sinceMs < READ_TIMEOUT_MS
                 ? new ReadResult.Loading(attempt)
                 : new ReadResult.Unavailable(demand.trouble);
     }
@@ -399,7 +399,7 @@ public final class TierCache {
         long nowMs = context.uptimeMs();
         carryOut(space.next(nowMs));
         for (CachedPartition partition : partitions.values()) {
-            partition.demands.values().removeIf(one -> one.attempt == null && nowMs - one.askedMs > PATIENCE_MS);
+            partition.demands.values().removeIf(one -> one.attempt == null && nowMs - one.askedMs > READ_TIMEOUT_MS);
         }
         partitions.values().removeIf(partition -> partition.ranges.isEmpty() && partition.demands.isEmpty());
     }
@@ -408,7 +408,7 @@ public final class TierCache {
     public synchronized void look(Consumer<Finding> found) {
         long nowMs = context.uptimeMs();
         partitions.forEach((name, partition) -> partition.demands.values().stream()
-                .filter(demand -> demand.askedMs - demand.sinceMs >= PATIENCE_MS)
+                .filter(demand -> demand.askedMs - demand.sinceMs >= READ_TIMEOUT_MS)
                 .findFirst()
                 .ifPresent(demand -> found.accept(Finding.of(
                         WarningKind.TIERED_STORAGE,
@@ -421,7 +421,7 @@ public final class TierCache {
     synchronized void failures(BiConsumer<TopicIdPartition, String> found) {
         partitions.forEach((name, partition) -> partition.demands.values().stream()
                 .filter(demand ->
-                        demand.awaited && (demand.pauseMs > 0 || demand.askedMs - demand.sinceMs >= PATIENCE_MS))
+                        demand.awaited && (demand.pauseMs > 0 || demand.askedMs - demand.sinceMs >= READ_TIMEOUT_MS))
                 .findFirst()
                 .ifPresent(demand -> found.accept(name.partition(), demand.trouble)));
     }

@@ -115,7 +115,7 @@ public final class TierReader {
                     .map(manifest -> Keys.partitionOf(manifest.key()))
                     .collect(Collectors.toSet()));
         }
-        failed.values().removeIf(one -> context.uptimeMs() - one.atMs() > TierCache.PATIENCE_MS);
+        failed.values().removeIf(one -> context.uptimeMs() - one.atMs() > TierCache.READ_TIMEOUT_MS);
     }
 
     /** Why the last read or search has failed, for each partition with such a failure in the last 30 s. */

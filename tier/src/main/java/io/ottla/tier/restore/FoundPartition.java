@@ -73,7 +73,7 @@ public record FoundPartition(
                 nothing ? State.WHOLE : State.INCOMPLETE);
     }
 
-    /** Without the manifest's lists, of which those of thousands of partitions would fill the heap. */
+    /** A copy without the manifest's lists. The lists of thousands of partitions would fill the heap. */
     public FoundPartition outline() {
         Optional<Manifest> head = manifest.map(one -> new Manifest(
                 one.topic(),

@@ -54,7 +54,7 @@ public record FoundTopic(
         return Keys.idOf(folder);
     }
 
-    /** Those of the keys that its records need. */
+    /** The ids of the keys that the topic's records need. */
     public Set<String> keyIds() {
         return Stream.concat(
                         newest.topic().backup().map(TopicFacts.Backup::keyId).filter(id -> !id.isEmpty()).stream(),
@@ -85,7 +85,7 @@ public record FoundTopic(
                 .toList();
     }
 
-    /** That of partition n at index n. */
+    /** The pointer of partition n at index n. */
     public List<TierPointer> pointers() {
         return partitions.stream().map(FoundPartition::pointer).toList();
     }
@@ -114,7 +114,7 @@ public record FoundTopic(
         return restore(takeOver, newest.topic().replicationFactor());
     }
 
-    /** The same with another replication factor. */
+    /** Like {@link #restore(boolean)}, but with this replication factor. */
     public TierChange.Restore restore(boolean takeOver, int replicas) {
         TopicFacts facts = newest.topic();
         return new TierChange.Restore(
@@ -128,7 +128,7 @@ public record FoundTopic(
                 facts.backup().filter(copy -> !copy.keyId().isEmpty()).isPresent());
     }
 
-    /** The same records under another name, and with these settings instead of its own. */
+    /** A copy of this topic under another name. The given settings override its own. */
     public FoundTopic as(String name, Map<String, String> changed) {
         TopicFacts was = newest.topic();
         Map<String, String> settings = new TreeMap<>(was.settings());
@@ -142,7 +142,7 @@ public record FoundTopic(
                 retired);
     }
 
-    /** The same without the records from these offsets on; that of partition n at index n. */
+    /** A copy of this topic without the records from these offsets on. The offset of partition n is at index n. */
     public FoundTopic below(List<Long> ends) {
         return new FoundTopic(
                 folder,
@@ -160,7 +160,7 @@ public record FoundTopic(
         return Stream.concat(Stream.of(folder), adopted.stream()).toList();
     }
 
-    /** The same topic, known to have taken these folders over too. */
+    /** A copy of this topic that is known to have taken these folders over too. */
     public FoundTopic owning(List<String> more) {
         return new FoundTopic(
                 folder,

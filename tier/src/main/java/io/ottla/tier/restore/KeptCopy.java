@@ -19,8 +19,8 @@ import java.util.Optional;
 /**
  * A former copy, compared with the one that its topic has now (safety rule D6).
  *
- * @param gaps that of partition n at index n; none if the topic has no other copy, or has a source that counts instead
- * @param nowEncrypted whether it is in clear, and the present copy is not
+ * @param gaps the gap of partition n at index n; none if the topic has no other copy, or has a source that counts instead
+ * @param nowEncrypted whether the former copy is unencrypted, and the present copy is encrypted
  */
 public record KeptCopy(List<KeptCopy.Gap> gaps, boolean nowEncrypted) {
     /** Reads the manifests of the present copy. */
@@ -76,7 +76,7 @@ public record KeptCopy(List<KeptCopy.Gap> gaps, boolean nowEncrypted) {
                 gaps, kept.keyIds().isEmpty() && !present.get().keyId().isEmpty());
     }
 
-    /** A load cuts such an end of the log. */
+    /** Whether a shorter present copy has only transaction markers after the former copy's last epoch. A load truncates such a tail. */
     private static boolean hasOnlyMarkersAfter(Indexes indexes, TierPointer present, TierPointer former)
             throws IOException {
         Optional<EpochStart> later = indexes.catalog(present.manifest().orElseThrow()).manifest().epochs().stream()
@@ -92,12 +92,12 @@ public record KeptCopy(List<KeptCopy.Gap> gaps, boolean nowEncrypted) {
                         .isEmpty();
     }
 
-    /** Whether it has records that the topic lacks. */
+    /** Whether the former copy has records that the topic lacks. */
     public boolean isOnlyCopy() {
         return gaps.contains(Gap.LATER_RECORDS) || gaps.contains(Gap.OTHER_RECORDS);
     }
 
-    /** Whether nothing is known to be lost with it. */
+    /** Whether the comparison has found no gap, and has left none unknown. */
     public boolean isCovered() {
         return gaps.stream().allMatch(gap -> gap == Gap.NONE);
     }

@@ -112,7 +112,7 @@ public final class Restorer {
                 .toList();
     }
 
-    /** The same as {@link #topics(Keys, Predicate)}, from these folders. */
+    /** Like {@link #topics(Keys, Predicate)}, but reads these folders. */
     public List<FoundTopic> topics(List<String> folders, Predicate<String> wanted) throws IOException {
         return bestOf(all(folders, wanted).stream()
                 .filter(one -> one.retired().isEmpty())

@@ -18,14 +18,14 @@ import org.apache.kafka.common.Uuid;
 /**
  * What the last saved state had of a deleted topic. States are soon replaced, so the topic's folder keeps this.
  *
- * @param savedMs of that state; 0 if no state names the folder
+ * @param savedMs when that state was saved; 0 if no state names the folder
  * @param wholeMs the folder has all records from before this wall time; 0 if the state does not show that
- * @param groups with their offsets in this topic alone
+ * @param groups the groups, with their offsets in this topic only
  */
 public record LastState(long savedMs, long wholeMs, List<StatePart.Group> groups) {
     public static final LastState NONE = new LastState(0, 0, List.of());
 
-    /** Of the newest state that names the folder with this id. */
+    /** Extracts the topic's part of the newest state that names the folder with this id. */
     public static LastState find(SavedStates states, String storeId, Uuid id, Map<Integer, TierPointer> pointers)
             throws IOException {
         try {
@@ -64,7 +64,7 @@ public record LastState(long savedMs, long wholeMs, List<StatePart.Group> groups
         return NONE;
     }
 
-    /** The one in a retirement's object. Versions before 0.5.0 leave that empty. */
+    /** Reads the last state from a retirement's object. Versions before 0.5.0 leave that object empty. */
     public static LastState read(ObjectStore store, String topicFolder, Optional<Retirement> retired)
             throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -38,14 +38,14 @@ public record SavedStates(ObjectStore store, Keys keys) {
     private static final String KEPT = "/kept";
     private static final int NEWEST = 3;
 
-    /** So many states stay behind the newest one whose records are stored. Each takes its place in turn. */
+    /** How many states are kept after the newest one whose records are all stored. Each becomes that state in turn. */
     private static final int AWAITING_RECORDS = 12;
 
     private static final Pattern KEY = Pattern.compile("(.*/state/([^/]+)/(\\d{18})-[0-9a-f]+)/(index|kept|\\d+)");
 
     /** Gives a writer the state's entries. */
     public interface Source {
-        /** Throws if it cannot give them all. */
+        /** Writes all entries, or throws. */
         void fill(StateWriter writer) throws IOException;
 
         /** Whether an earlier state has something that the cluster has forgotten. It is asked after {@link #fill}. */
@@ -63,7 +63,7 @@ public record SavedStates(ObjectStore store, Keys keys) {
             return false;
         }
 
-        /** How many states before that one a restore may need too. */
+        /** How many more states a restore may need, before the newest one whose records are all stored. */
         default int spareStates() {
             return 0;
         }
@@ -71,7 +71,7 @@ public record SavedStates(ObjectStore store, Keys keys) {
 
     /** Takes the parts of a state. */
     public interface Visitor {
-        /** Takes the next. */
+        /** Takes the next part. */
         void visit(StatePart part) throws IOException;
     }
 
@@ -184,7 +184,10 @@ public record SavedStates(ObjectStore store, Keys keys) {
         return found;
     }
 
-    /** Only the newest state is compared for the first time: what an older one has more, the cluster has deleted and may have compacted. */
+    /**
+     * Marks and returns the states that have something which the cluster has forgotten. Of the unmarked states, only the newest is
+     * compared. What only an older one has, the cluster has deleted and may have compacted.
+     */
     private Set<Folder> keep(Map<Folder, List<String>> own, List<Folder> whole, Source source) throws IOException {
         Set<Folder> kept = new HashSet<>();
         boolean compared = false;
@@ -242,7 +245,7 @@ public record SavedStates(ObjectStore store, Keys keys) {
         return newestExcept("", notes);
     }
 
-    /** The same, without the states of the cluster that has this store id. */
+    /** The newest complete and undamaged state, leaving out the states of the cluster that has this store id. */
     public Optional<StateIndex> newestExcept(String storeId, Consumer<String> notes) throws IOException {
         NavigableMap<Folder, List<String>> states = list();
         states.keySet().removeIf(folder -> folder.storeId().equals(storeId));
@@ -252,7 +255,7 @@ public record SavedStates(ObjectStore store, Keys keys) {
         return newest(states, notes);
     }
 
-    /** The same among the states of the cluster that has this store id. */
+    /** The newest complete and undamaged state of the cluster that has this store id. */
     public Optional<StateIndex> newestOf(String storeId, Consumer<String> notes) throws IOException {
         return newest(list(storeId), notes);
     }
@@ -300,7 +303,7 @@ public record SavedStates(ObjectStore store, Keys keys) {
         return topics;
     }
 
-    /** What a state has because its cluster had a backup. */
+    /** The part of a state that only a cluster with a backup saves. */
     public Optional<StatePart.Backup> backup(Optional<StateIndex> index) throws IOException {
         List<StatePart.Backup> found = new ArrayList<>();
         if (index.isPresent()) {

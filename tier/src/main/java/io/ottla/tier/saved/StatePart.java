@@ -29,7 +29,7 @@ public record StatePart(
         untieredEnds = Objects.requireNonNullElse(untieredEnds, List.of());
     }
 
-    /** Where the logs of a topic that the store has nothing of ended. Versions before 0.5.0 save only its name. */
+    /** The log end offsets of a topic that has no records in the store. Versions before 0.5.0 save only the topic's name. */
     public record Untiered(String name, List<Long> logEnds) {
         /** Whether a log is known to have lost records since. */
         public boolean isAheadOf(Map<TopicPartition, Long> now) {
@@ -43,7 +43,7 @@ public record StatePart(
     /**
      * A topic in the store, where each of its partitions starts and ends in the store, and the folders that it has taken over.
      *
-     * @param id of its folder
+     * @param id the id of the topic's folder
      * @param topicId present if it is not tiered, so that its copy has another id
      * @param logEnds where its logs ended after the groups' offsets were read; empty if it copies nothing, or a version before 0.4.0 saved it
      */
@@ -68,8 +68,8 @@ public record StatePart(
     /**
      * What only a cluster with a backup saves.
      *
-     * @param open without secrets
-     * @param secrets empty without a key
+     * @param open the settings that are not secret
+     * @param secrets the encrypted secret settings and users; empty without a key
      * @param leftOut names the secrets that are not saved without a key
      */
     public record Backup(Settings open, List<Mirror> mirrors, Optional<Sealed> secrets, List<String> leftOut) {}

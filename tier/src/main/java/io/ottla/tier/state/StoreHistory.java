@@ -43,7 +43,8 @@ public record StoreHistory(
     }
 
     /**
-     * The same for the greatest manifest. Older folders may also have started as they were: without an unclean election, no other cause
+     * Whether the greatest manifest may be a commit that the metadata has forgotten.
+     * Older folders may also have started as they were: without an unclean election, no other cause
      * lets a leader lack the records of an earlier one's round.
      */
     public boolean mayBeForgotten(TierPointer tier) {

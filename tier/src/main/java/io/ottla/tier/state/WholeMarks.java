@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Where a leader's log has ended at some wall times. They tell up to when a copy is whole. Immutable.
+ * Where a leader's log has ended at some wall times. The marks show up to which time a copy is complete. Immutable.
  *
  * @param marks the oldest first
  */
 public record WholeMarks(List<WholeMarks.Mark> marks) {
-    /** Of a log that was not seen yet. */
+    /** The marks of a log that was not seen yet. */
     public static final WholeMarks NONE = new WholeMarks(List.of());
 
     private static final int MAX_MARKS = 32;
@@ -18,7 +18,7 @@ public record WholeMarks(List<WholeMarks.Mark> marks) {
     /** Every record from before this time lies below this offset. */
     public record Mark(long wallMs, long end) {}
 
-    /** With a later mark. When there are too many, every second one goes. */
+    /** These marks and a later one. When there are too many, every second mark is dropped. */
     public WholeMarks with(long wallMs, long end) {
         List<Mark> kept = new ArrayList<>(
                 marks.size() < MAX_MARKS
@@ -32,14 +32,14 @@ public record WholeMarks(List<WholeMarks.Mark> marks) {
         return new WholeMarks(kept);
     }
 
-    /** With what a manifest says, which is older than all marks. */
+    /** These marks and the mark of a manifest, which is older than all of them. */
     public WholeMarks from(long wallMs, long end) {
         List<Mark> all = new ArrayList<>(marks);
         all.add(0, new Mark(wallMs, end));
         return new WholeMarks(all);
     }
 
-    /** Without the marks that a copy with this end has passed, but for the last of them. */
+    /** These marks without those that a copy with this end has passed. The last passed mark stays. */
     public WholeMarks storedTo(long end) {
         int passed = (int) marks.stream().takeWhile(mark -> mark.end() <= end).count();
         return passed <= 1 ? this : new WholeMarks(List.copyOf(marks.subList(passed - 1, marks.size())));

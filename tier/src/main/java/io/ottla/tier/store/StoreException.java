@@ -45,7 +45,7 @@ public final class StoreException extends IOException {
         return new StoreException(Kind.UNAVAILABLE, message, null, true);
     }
 
-    /** The same failure with this cause. */
+    /** A copy of this failure with this cause. */
     public StoreException causedBy(Throwable cause) {
         return new StoreException(kind, String.valueOf(getMessage()), cause, timeout);
     }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work of a partition's leader on the backup, during one leader epoch. It sees to it that the topic has the right copy. A copy that
- * does not fit any more is never mended: the topic gets a new one, and the old one is kept as a deleted topic's is.
+ * The work of a partition's leader on the backup, during one leader epoch. It ensures that the topic has the right copy. A copy that
+ * stops fitting is never repaired: the topic gets a new copy, and the old one is kept like the copy of a deleted topic.
  */
 final class BackupPartition {
     private static final Logger LOG = LoggerFactory.getLogger(BackupPartition.class);
@@ -55,7 +55,7 @@ final class BackupPartition {
         return leaderEpoch;
     }
 
-    /** Empty unless the partition is to be copied; from any thread. */
+    /** The partition's backup status; empty unless the partition is to be copied. Any thread. */
     Optional<BackupStatus.Partition> status() {
         return status;
     }
@@ -102,7 +102,7 @@ final class BackupPartition {
             switchCopy(topic, backup.copy(), false);
         }
         boolean copies = topic.treatment().copies();
-        // Until all brokers have a new key, the copy goes on with the one that it has.
+        // Until all brokers have a new key, the copy keeps using its present key.
         boolean goesOn = fits
                 || backup.copy()
                         .filter(copy -> topic.settings().keys().has(copy.keyId()))
@@ -118,7 +118,7 @@ final class BackupPartition {
                 : Optional.empty();
     }
 
-    /** A leader serves with a shorter log only if that has other records than the copy. */
+    /** Whether a load has ended. A leader serves with a shorter log only if that log has other records than the copy. */
     private static boolean isOver(TierPointer load, LogView log) {
         return log.lastStableOffset() >= load.next() || log.logEndOffset() < load.next();
     }
@@ -131,7 +131,7 @@ final class BackupPartition {
         return backup.copy().isEmpty() && backup.origin().isEmpty();
     }
 
-    /** A first copy, tiering and encryption do not wait. */
+    /** Whether the topic's copy may be switched now. A first copy, a switch to tiering and a switch to encryption need no delay. */
     private boolean hasSettled(BackupTopic topic, Optional<Copy> present) {
         return present.isEmpty()
                 || present.get().id().equals(id.topicId())

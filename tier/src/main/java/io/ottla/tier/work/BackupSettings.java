@@ -22,10 +22,10 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 
 /**
- * What one node's settings say of the backup.
+ * One node's backup settings.
  *
  * @param keepMs how long a deleted topic or a replaced copy stays
- * @param fault what is wrong with them
+ * @param fault what is wrong with these settings, if anything
  */
 public record BackupSettings(
         boolean enabled,
@@ -36,7 +36,7 @@ public record BackupSettings(
         long intervalMs,
         long keepMs,
         Optional<String> fault) {
-    /** The setting that switches it on. */
+    /** The setting that switches the backup on. */
     public static final String ENABLE = "ottla.backup.enable";
     /** The setting with the operator's key. */
     public static final String KEY = "ottla.backup.key";
@@ -48,9 +48,9 @@ public record BackupSettings(
     private static final int LEAST_KEY_CHARS = 32;
     private static final Pattern CONNECT_CONFIGS = Pattern.compile("(?i).*connect.*configs?");
 
-    /** How the store gets a topic. */
+    /** How the backup treats a topic. */
     public enum Treatment {
-        /** The backup is off or excludes it, or the saved state stands for it. */
+        /** The backup is off, or excludes the topic, or has the topic's content in the saved state instead. */
         LEFT_OUT,
         LACKS_KEY,
         TIERED,
@@ -63,7 +63,7 @@ public record BackupSettings(
         }
     }
 
-    /** Reads them. */
+    /** Reads the backup settings from a broker's settings. */
     public static BackupSettings of(BrokerSettings settings) {
         // An empty file of a key must not pass for the choice to have none.
         Optional<String> text = settings.isSet(KEY)
@@ -97,12 +97,15 @@ public record BackupSettings(
                                         + " characters, so records are stored in clear and secrets are left out; 'openssl rand -base64 32' makes a key"));
     }
 
-    /** The key for what is new. */
+    /** The key that encrypts new data. */
     public Optional<BackupKey> key() {
         return keys.current();
     }
 
-    /** Why a broker with these settings must not serve: it could not read a tiered topic, or would replace encrypted copies on a guess. */
+    /**
+     * Why a broker with these settings must not serve: it lacks a key. It could not read a tiered topic, or would replace encrypted copies
+     * on a guess.
+     */
     public Optional<String> missingKey(MetadataImage image) {
         for (TopicImage topic : image.topics().all()) {
             TieredTopic tiered = image.tiers().topic(topic.id());
@@ -135,12 +138,12 @@ public record BackupSettings(
                 .map(Pattern::compile);
     }
 
-    /** Whether a topic's records are never copied, because a saved state has what they stand for. */
+    /** Whether a topic's records are never copied, because the saved state has their content. */
     public static boolean isState(String topic) {
         return Topic.isInternal(topic) || topic.startsWith("_ottla_") || topic.equals("_schemas");
     }
 
-    /** How the store is to get this topic. Dead letters have the records of their jobs' topic, so its rules cover them too. */
+    /** How the backup treats this topic. A dead-letter topic has records of its jobs' topic, so that topic's rules cover it too. */
     public Treatment treatment(MetadataImage image, TopicImage topic) {
         String name = topic.name();
         boolean tiered = image.tiers().topic(topic.id()).enabled();
@@ -158,7 +161,7 @@ public record BackupSettings(
         return Treatment.CLEAR;
     }
 
-    /** A topic's name, and if it has dead letters, those of the topics that its records have come through. */
+    /** A topic's name. For a dead-letter topic, also the names of the topics that its records have come through. */
     private static List<String> withOrigins(MetadataImage image, String name) {
         List<String> names = new ArrayList<>();
         Optional<String> next = Optional.of(name);
@@ -186,7 +189,7 @@ public record BackupSettings(
         return pattern.filter(one -> one.matcher(name).matches()).isPresent();
     }
 
-    /** The copy that a topic is to have. One that is not tiered gets this id. */
+    /** The copy that a topic should have. The copy of an untiered topic gets {@code id}. */
     public Optional<Copy> copy(Treatment treatment, Uuid topicId, Uuid id) {
         return switch (treatment) {
             case LEFT_OUT, LACKS_KEY -> Optional.empty();

@@ -9,20 +9,20 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
- * How a node's work on the backup stands.
+ * The status of a node's work on the backup.
  *
- * @param fault what is wrong with its settings or the cluster's level
+ * @param fault what is wrong with the node's settings or the cluster's level
  * @param onlyCopies the topics that lack records of a former copy
- * @param partitions those that it leads and copies. Tiered ones are not among them
+ * @param partitions the untiered partitions that the node leads and copies
  */
 public record BackupStatus(Optional<String> fault, List<BackupStatus.Partition> partitions, List<String> onlyCopies) {
-    /** Of a node without a backup. */
+    /** The status of a node without a backup. */
     public static final BackupStatus NONE = new BackupStatus(Optional.empty(), List.of(), List.of());
 
     /**
      * One partition.
      *
-     * @param wholeMs the store has all its records from before this wall time; 0 until it has been whole once
+     * @param wholeMs the store has all its records from before this wall time; 0 until its copy has been complete once
      * @param lagMs the time since then, or since this leader began
      */
     public record Partition(TopicIdPartition id, long wholeMs, long lagMs, Optional<Blockage> blockage) {}

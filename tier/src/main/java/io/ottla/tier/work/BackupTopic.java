@@ -22,10 +22,10 @@ record BackupTopic(
         boolean mirrored,
         Map<String, String> overrides,
         Situation.Topic stored) {
-    /** A restore that has begun may still read what a round has dropped, so that stays for some rounds. */
+    /** The objects that a round has dropped stay for this many rounds, because a running restore may still read them. */
     private static final int DROPPED_STAYS_ROUNDS = 3;
 
-    /** Parsing a topic's settings is costly, so it takes what it can from the earlier description. */
+    /** Describes a topic. Parsing its settings is costly, so this reuses the earlier description where it can. */
     static BackupTopic of(
             MetadataImage image,
             TopicImage topic,

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
-/** A node's work on the backup: it finds the partitions that the node leads, and has each looked at. Used by the worker's thread. */
+/** A node's work on the backup: it finds the partitions that the node leads, and checks each. Used by the worker's thread. */
 final class Backups {
     private final Shared shared;
     private final WorkerHost host;
@@ -47,7 +47,7 @@ final class Backups {
             boolean copied = partition.isCopying();
             partition.look(topic);
             if (copied && topic.treatment() == BackupSettings.Treatment.TIERED) {
-                // The copy fills no log from now on, so the tier must not wait for a segment's end.
+                // The copy cannot refill a log from now on, so tiering must not wait for a segment's end.
                 flushTier.accept(id.topic());
             }
         }

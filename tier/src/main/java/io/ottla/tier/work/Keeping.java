@@ -21,7 +21,8 @@ import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Since when and why a folder is only kept. A replaced copy stays beyond its time while its topic lacks records of it (safety rules T4 and D6).
+ * Since when and why a folder is kept but not in use. A replaced copy outlasts its retention while it has records that its topic lacks
+ * (safety rules T4 and D6).
  *
  * @param found present for a replaced copy of a topic that exists
  * @param compared the present copy that {@code copy} was compared with
@@ -49,7 +50,7 @@ record Keeping(long sinceMs, Optional<FoundTopic> found, Optional<TieredTopic> c
                             (one, why) -> {})
                     .all(List.of(folder), name -> true).stream().findAny();
         }
-        // An operator may delete a topic in order to bring an older copy back, so the time begins anew.
+        // An operator may delete a topic in order to bring an older copy back, so the retention starts again.
         boolean deleted = !replaced
                 || found.filter(one -> image.topics().topic(one.topicId()).isEmpty())
                         .isPresent();
@@ -80,14 +81,14 @@ record Keeping(long sinceMs, Optional<FoundTopic> found, Optional<TieredTopic> c
         return found.flatMap(one -> image.tiers().storedAs(one.topicId())).map(image.tiers()::topic);
     }
 
-    /** Whether another look would find the same. */
+    /** Whether another call of {@link #look} would give this result again. */
     boolean holdsFor(MetadataImage image) {
         return found.filter(one -> image.topics().topic(one.topicId()).isEmpty())
                         .isEmpty()
                 && ((copy.isCovered() && compared.isPresent()) || compared.equals(presentCopy(found, image)));
     }
 
-    /** A copy in clear goes as soon as an encrypted one has all of it. */
+    /** Whether the kept copy may be deleted. An unencrypted copy may be deleted as soon as an encrypted one has all its records. */
     boolean isOver(long nowMs, long keepMs) {
         return copy.isCovered() && (copy.nowEncrypted() || nowMs - sinceMs >= keepMs);
     }

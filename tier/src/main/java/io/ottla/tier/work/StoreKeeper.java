@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class StoreKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(StoreKeeper.class);
     private static final long CHECK_EVERY_MS = 30_000;
-    private static final long PATIENCE_MS = 15_000;
+    private static final long STORE_CHECK_TIMEOUT_MS = 15_000;
 
     /** Trouble that has lasted so long is reported, so that other replicas may lead. */
     private static final long OUTAGE_MS = 10_000;
@@ -77,8 +77,8 @@ final class StoreKeeper {
         if (image.node(host.nodeId()).isEmpty()) {
             return;
         }
-        if (checking && nowMs - checkedAtMs > PATIENCE_MS) {
-            note("the store or the controller has not answered for " + (PATIENCE_MS / 1_000) + " s");
+        if (checking && nowMs - checkedAtMs > STORE_CHECK_TIMEOUT_MS) {
+            note("the store or the controller has not answered for " + (STORE_CHECK_TIMEOUT_MS / 1_000) + " s");
         } else if (!checking
                 && (nowMs >= dueMs || !checkedId.equals(image.tiers().storeId()))) {
             check(image);

@@ -20,7 +20,10 @@ public record VoterCandidate(int nodeId, UUID directoryId, NodeAddress address, 
         this(nodeId, directoryId, address, Optional.empty(), live);
     }
 
-    /** The same broker, silent if its folder votes and its node's voter is stuck. The voter of a lost folder says nothing of the new one. */
+    /**
+     * This candidate, marked as not live if its folder votes and its node's voter is stuck. The voter of a lost folder says nothing about
+     * the new folder.
+     */
     public VoterCandidate beside(List<VoterAt> voters, List<Integer> stuckNodes) {
         boolean votes = voters.stream().anyMatch(voter -> voter.directoryId().equals(directoryId));
         return votes && stuckNodes.contains(nodeId)

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  */
 public final class Foreigners {
     /** How long a node of the own cluster may take to answer when others have. */
-    static final long PATIENCE_MS = 1_500;
+    static final long OWN_CLUSTER_TIMEOUT_MS = 1_500;
 
     private final Set<NodeAddress> join;
     private final long sinceMs;
@@ -60,7 +60,7 @@ public final class Foreigners {
 
     /** Why the start is refused, once the own cluster has had its time to answer. */
     public Optional<String> refusal(String ownClusterId, long nowMs) {
-        return nowMs - sinceMs > PATIENCE_MS
+        return nowMs - sinceMs > OWN_CLUSTER_TIMEOUT_MS
                 ? Optional.of("the nodes " + clusters
                         + " are of another cluster than this folder, which belongs to cluster " + ownClusterId
                         + ": name nodes of that one with --join, or choose an empty folder with --data")

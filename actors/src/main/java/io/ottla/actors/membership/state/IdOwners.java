@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class IdOwners {
     /** Within this time a killed member is seen to be gone, and a node that was admitted has joined. */
-    static final long PATIENCE_MS = 3_000;
+    static final long OWNER_TIMEOUT_MS = 3_000;
 
     private static final int KEPT_MAX = 1_000;
 
@@ -91,7 +91,7 @@ public final class IdOwners {
                 .findFirst();
         if (member.isPresent() && !view.unreachable().contains(member.get())) {
             long sinceMs = contestedSinceMs.computeIfAbsent(asking.directoryId(), folder -> nowMs);
-            if (nowMs - sinceMs < PATIENCE_MS) {
+            if (nowMs - sinceMs < OWNER_TIMEOUT_MS) {
                 return new Wait();
             }
             // The refused node ends. Its next start has the same folder, and gets its time again.
@@ -99,8 +99,8 @@ public final class IdOwners {
             return new Refuse(nodeId, member.get());
         }
         contestedSinceMs.remove(asking.directoryId());
-        boolean joining =
-                known.filter(owner -> nowMs - owner.heardMs() < PATIENCE_MS).isPresent();
+        boolean joining = known.filter(owner -> nowMs - owner.heardMs() < OWNER_TIMEOUT_MS)
+                .isPresent();
         return member.isPresent() || joining ? new Wait() : admit(nodeId, asking, nowMs);
     }
 

@@ -24,7 +24,7 @@ public final class Joining {
     static final long FRESH_MS = 2_000;
 
     /** So long a node that does not answer at all is waited for. */
-    static final long PATIENCE_MS = 3_000;
+    static final long SILENT_NODE_TIMEOUT_MS = 3_000;
 
     /** Grants that have not become a majority by then are forgotten. */
     static final long ASK_FOR_MS = 5_000;
@@ -85,7 +85,7 @@ public final class Joining {
         Set<NodeAddress> silent = new TreeSet<>(contacts);
         silent.remove(self);
         silent.removeAll(heard.keySet());
-        if (!silent.isEmpty() && nowMs - sinceMs < stretch.applyAsLong(PATIENCE_MS)) {
+        if (!silent.isEmpty() && nowMs - sinceMs < stretch.applyAsLong(SILENT_NODE_TIMEOUT_MS)) {
             return new JoinStep.Await("no answer yet from " + silent);
         }
         Optional<KnownVoters> newest = Stream.concat(

@@ -17,7 +17,7 @@ import java.util.OptionalLong;
  */
 public final class OpenChecks<Q> {
     /** How long a member has to answer by default. */
-    public static final long PATIENCE_MS = 800;
+    public static final long CHECK_TIMEOUT_MS = 800;
 
     /** A timer that is later than this shows that the voter itself did not run, as in safety rule M2. */
     private static final long LATE_MS = 300;

@@ -5,8 +5,8 @@ import org.apache.kafka.common.Uuid;
 /**
  * Where the backup keeps a topic's records.
  *
- * @param id names its folder and its pointers. A tiered topic is its own copy, with its own id. Any other copy has a random id, so no rule
- *     for the topic's replicas sees its pointers
- * @param keyId tells the key that encrypts it; empty for a copy in clear
+ * @param id names the copy's folder and pointers. A tiered topic is its own copy, under the topic's id. Any other copy has a random id.
+ *     The rules for a topic's replicas look up pointers by the topic's id, so they do not find those of such a copy
+ * @param keyId the id of the key that encrypts the copy; empty for an unencrypted copy
  */
 public record Copy(Uuid id, String keyId) {}

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderState {
     /** The high watermark waits for a follower outside the ISR for this long after the follower last caught up. */
-    private static final long OUTSIDER_PATIENCE_MS = 2_000;
+    private static final long OUTSIDER_TIMEOUT_MS = 2_000;
 
     /** For a slow follower, the high watermark waits this many of its fetch rounds instead. Joining the ISR takes two. */
-    private static final int OUTSIDER_PATIENCE_ROUNDS = 3;
+    private static final int OUTSIDER_TIMEOUT_ROUNDS = 3;
 
     /** The pause after the controller has refused a proposal. No fetch triggers a proposal to join during the pause. */
     private static final long REFUSAL_PAUSE_MS = 1_000;
@@ -393,7 +393,7 @@ public final class LeaderState {
 
     /** The high watermark waits for a follower that caught up a moment ago. Under load, the follower would otherwise never join the ISR. */
     private boolean isAboutToJoin(FollowerProgress follower, long nowMs) {
-        long patienceMs = Math.max(OUTSIDER_PATIENCE_MS, OUTSIDER_PATIENCE_ROUNDS * follower.roundMs());
+        long patienceMs = Math.max(OUTSIDER_TIMEOUT_MS, OUTSIDER_TIMEOUT_ROUNDS * follower.roundMs());
         return !follower.hasLeft()
                 && follower.hasRoom()
                 && follower.end() >= 0

@@ -122,6 +122,6 @@ class DowningCaseTest {
         }
         THREE.voters().forEach(voter -> patient.said(0, voter.nodeId(), voter.directoryId(), false, THREE));
 
-        assertThat(patient.finding(4 * OpenChecks.PATIENCE_MS)).isEqualTo(DowningCase.Finding.GONE);
+        assertThat(patient.finding(4 * OpenChecks.CHECK_TIMEOUT_MS)).isEqualTo(DowningCase.Finding.GONE);
     }
 }

@@ -34,8 +34,10 @@ class ForeignersTest {
         Foreigners foreigners = strangerAtThird(SECOND, THIRD);
 
         assertThat(foreigners.blockStart(Set.of(), true)).isTrue();
-        assertThat(foreigners.refusal("own", Foreigners.PATIENCE_MS)).isEmpty();
-        assertThat(foreigners.refusal("own", Foreigners.PATIENCE_MS + 1).orElseThrow())
+        assertThat(foreigners.refusal("own", Foreigners.OWN_CLUSTER_TIMEOUT_MS)).isEmpty();
+        assertThat(foreigners
+                        .refusal("own", Foreigners.OWN_CLUSTER_TIMEOUT_MS + 1)
+                        .orElseThrow())
                 .contains("other", "own", "--join");
     }
 

@@ -29,7 +29,7 @@ class IdOwnersTest {
     @Test
     void theIdOfAMemberThatKeepsAnsweringIsRefused() {
         assertThat(ask(OWNER_ALONE, Set.of(), LATER)).isEqualTo(new IdOwners.Wait());
-        assertThat(ask(OWNER_ALONE, Set.of(), LATER + IdOwners.PATIENCE_MS))
+        assertThat(ask(OWNER_ALONE, Set.of(), LATER + IdOwners.OWNER_TIMEOUT_MS))
                 .isEqualTo(new IdOwners.Refuse(3, OWNER.address()));
     }
 
@@ -42,7 +42,7 @@ class IdOwnersTest {
 
     @Test
     void anIdThatWasJustGivenIsKeptWhileItsOwnerJoins() {
-        assertThat(ask(Set.of(), Set.of(), IdOwners.PATIENCE_MS - 1)).isEqualTo(new IdOwners.Wait());
+        assertThat(ask(Set.of(), Set.of(), IdOwners.OWNER_TIMEOUT_MS - 1)).isEqualTo(new IdOwners.Wait());
     }
 
     @Test

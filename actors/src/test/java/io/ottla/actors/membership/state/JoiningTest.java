@@ -37,8 +37,8 @@ class JoiningTest {
     void waitsForSilentNodesBeforeItAsksForAnything() {
         hears(2, Standing.OUTSIDE, 0);
         assertThat(joining.step(OTHERS, THREE, 0)).isInstanceOf(JoinStep.Await.class);
-        hears(2, Standing.OUTSIDE, Joining.PATIENCE_MS);
-        assertThat(joining.step(OTHERS, THREE, Joining.PATIENCE_MS)).isInstanceOf(JoinStep.AskFor.class);
+        hears(2, Standing.OUTSIDE, Joining.SILENT_NODE_TIMEOUT_MS);
+        assertThat(joining.step(OTHERS, THREE, Joining.SILENT_NODE_TIMEOUT_MS)).isInstanceOf(JoinStep.AskFor.class);
     }
 
     @Test

@@ -13,11 +13,11 @@ class OpenChecksTest {
 
     @Test
     void aMemberWhoseAnswersTakeLongerThanACheckIsMissedOnlyOnce() {
-        long first = checks.begin("first", MEMBER, OpenChecks.PATIENCE_MS).orElseThrow();
+        long first = checks.begin("first", MEMBER, OpenChecks.CHECK_TIMEOUT_MS).orElseThrow();
         assertThat(checks.timedOut(first, 800)).contains(new Word<>("first", false));
-        long second =
-                checks.begin("second", MEMBER, 1_000 + OpenChecks.PATIENCE_MS).orElseThrow();
-        long ofOther = checks.begin("of another member", OTHER, 1_000 + OpenChecks.PATIENCE_MS)
+        long second = checks.begin("second", MEMBER, 1_000 + OpenChecks.CHECK_TIMEOUT_MS)
+                .orElseThrow();
+        long ofOther = checks.begin("of another member", OTHER, 1_000 + OpenChecks.CHECK_TIMEOUT_MS)
                 .orElseThrow();
 
         assertThat(checks.answered(first, MEMBER)).containsExactly(new Word<>("second", true));
@@ -27,15 +27,18 @@ class OpenChecksTest {
 
     @Test
     void aVoterThatStoodStillSaysNothing() {
-        long number = checks.begin("question", MEMBER, OpenChecks.PATIENCE_MS).orElseThrow();
+        long number =
+                checks.begin("question", MEMBER, OpenChecks.CHECK_TIMEOUT_MS).orElseThrow();
 
         assertThat(checks.timedOut(number, 1_101)).isEmpty();
     }
 
     @Test
     void anotherIncarnationOrAClosedPortIsNoAnswer() {
-        long replaced = checks.begin("replaced", MEMBER, OpenChecks.PATIENCE_MS).orElseThrow();
-        long closed = checks.begin("closed", MEMBER, OpenChecks.PATIENCE_MS).orElseThrow();
+        long replaced =
+                checks.begin("replaced", MEMBER, OpenChecks.CHECK_TIMEOUT_MS).orElseThrow();
+        long closed =
+                checks.begin("closed", MEMBER, OpenChecks.CHECK_TIMEOUT_MS).orElseThrow();
 
         assertThat(checks.answered(replaced, OTHER)).containsExactly(new Word<>("replaced", false));
         assertThat(checks.gone(closed)).contains(new Word<>("closed", false));

@@ -58,7 +58,7 @@ final class DeclaredProperties {
         return shaped(always.getOrDefault(name, List.of()));
     }
 
-    /** The same within the branches. A property that has neither gets its first declaration. */
+    /** Like {@link #common}, but for the declarations within the branches. A property with neither kind gets its first declaration. */
     List<SchemaNode> variants(String name) {
         List<SchemaNode> declared = inBranches.getOrDefault(name, List.of());
         return shaped(declared).isEmpty() && common(name).isEmpty()

@@ -89,7 +89,7 @@ record SchemaNode(JsonNode json, JsonNode document, Map<String, String> others, 
         return SHAPES.stream().noneMatch(json::has);
     }
 
-    /** The same with a keyword set. */
+    /** A copy of this schema with the keyword set to this value. */
     SchemaNode with(String keyword, JsonNode value) {
         ObjectNode copy = JsonSchemaConverter.JSON.createObjectNode();
         json.properties().forEach(entry -> copy.set(entry.getKey(), entry.getValue()));

@@ -59,7 +59,7 @@ public final class KafkaBasedLog {
         start(false);
     }
 
-    /** The same. A failure of this first read is thrown, whatever the argument says; later ones are retried. */
+    /** Like {@link #start()}. A failure of this first read is thrown, whatever the argument says. Later failures are retried. */
     public synchronized void start(boolean reportErrors) {
         List<TopicPartition> partitions = TopicState.partitionsOf(consumer, topic);
         // The connector may be creating the topic.

@@ -56,7 +56,7 @@ export function figures(values) {
   );
 }
 
-/** The same on one line, for a page whose content should stand high. */
+/** Labelled figures on one line, for a page whose content should begin near the top. */
 export const figureLine = (values) =>
   h(
     'dl.figure-line',

@@ -43,7 +43,7 @@ public record LeaseCall(LeaseCall.Kind kind, long offset, long lease, int durati
             return Arrays.stream(values()).filter(one -> one.number == number).findAny();
         }
 
-        /** The same as a member's verdict, if members have it. */
+        /** This kind as a member's verdict; empty if members have no such verdict. */
         public Optional<AcknowledgementType> verdict() {
             return AcknowledgementType.of(number);
         }

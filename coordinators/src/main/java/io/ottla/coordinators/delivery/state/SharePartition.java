@@ -175,7 +175,7 @@ public final class SharePartition {
         return select(demand, 0, readableEnd);
     }
 
-    /** The same, but the records before {@code from} stay as they are. */
+    /** Like {@link #select(Demand, long)}, but the records before {@code from} stay as they are. */
     public Optional<Selection> select(Demand demand, long from, long readableEnd) {
         if (records == null
                 || !sync.isStored(firstChange)

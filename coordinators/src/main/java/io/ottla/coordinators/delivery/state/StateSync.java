@@ -16,7 +16,7 @@ final class StateSync {
     private static final long REPEAT_AFTER_MS = 1_000;
 
     /** Less than the 30 s after which clients give a request up. */
-    private static final long PATIENCE_MS = 15_000;
+    private static final long STATE_WRITE_TIMEOUT_MS = 15_000;
 
     private static final int MAX_WAITING = 20_000;
     private static final Backoff BACKOFF = new Backoff(20, 200);
@@ -53,7 +53,7 @@ final class StateSync {
         if (isSettled()) {
             reply.complete(Receipt.STORED);
         } else if (waiting.size() < MAX_WAITING) {
-            waiting.add(new Waiter(version, nowMs + PATIENCE_MS, reply));
+            waiting.add(new Waiter(version, nowMs + STATE_WRITE_TIMEOUT_MS, reply));
         } else {
             reply.complete(Receipt.of(Errors.COORDINATOR_NOT_AVAILABLE));
         }

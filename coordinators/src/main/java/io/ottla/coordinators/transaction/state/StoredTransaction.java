@@ -78,7 +78,7 @@ public record StoredTransaction(
         return epoch >= LAST_EPOCH;
     }
 
-    /** The same transaction, about these partitions; it ends with a new epoch or not. */
+    /** This transaction as an ongoing one with these partitions. {@code bumps} says whether it ends with a new epoch. */
     StoredTransaction ongoing(Set<TopicPartition> all, boolean bumps, long nowMs) {
         long begun = phase == TransactionPhase.ONGOING ? startMs : nowMs;
         return new StoredTransaction(

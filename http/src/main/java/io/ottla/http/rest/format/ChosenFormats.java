@@ -34,7 +34,7 @@ public record ChosenFormats(Chosen key, Chosen value) {
         return key.waits() || value.waits();
     }
 
-    /** The same formats, which run an action on any thread when they make a response fail. */
+    /** A copy of these formats that runs the action, on any thread, when a format makes a response fail. */
     public ChosenFormats onFailure(Runnable action) {
         return new ChosenFormats(watched(key, action), watched(value, action));
     }

@@ -39,7 +39,7 @@ public interface SchemaFormats {
     /** Refuses with 403 unless the caller may read the schema of data that {@link #decode} has decoded for somebody. */
     default void requireReadable(Written written) {}
 
-    /** The same formats, which refuse data of which a part would be dropped. */
+    /** A variant of these formats that refuses data of which a part would be dropped. */
     default SchemaFormats strict() {
         return this;
     }
@@ -55,7 +55,7 @@ public interface SchemaFormats {
                 .orElseThrow(() -> HttpError.of(400, "The query parameter strict must be true or false"));
     }
 
-    /** The same formats, limited to the subjects that a caller may use. */
+    /** A variant of these formats that is limited to the subjects that a caller may use. */
     default SchemaFormats limitedTo(Rights rights) {
         return this;
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * probe of the cluster, whose result decides. Thread-safe.
  */
 public final class ClusterReach {
-    private static final int PATIENCE_MS = (int) Duration.ofSeconds(5).toMillis();
+    private static final int PROBE_TIMEOUT_MS = (int) Duration.ofSeconds(5).toMillis();
 
     private final Supplier<Admin> admin;
     private final AtomicReference<@Nullable CompletableFuture<String>> trying = new AtomicReference<>();
@@ -49,7 +49,7 @@ public final class ClusterReach {
             return running;
         }
         admin.get()
-                .describeCluster(new DescribeClusterOptions().timeoutMs(PATIENCE_MS))
+                .describeCluster(new DescribeClusterOptions().timeoutMs(PROBE_TIMEOUT_MS))
                 .clusterId()
                 .toCompletionStage()
                 .whenComplete((id, failure) -> {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MatchingTopics {
     private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration LIST_TOPICS_TIMEOUT = Duration.ofSeconds(5);
 
     /** Matches no topic. */
     static final Pattern NONE = only(List.of());
@@ -39,7 +39,8 @@ final class MatchingTopics {
         }
         List<String> before = names;
         try {
-            names = NamePattern.select(regex, consumer.listTopics(PATIENCE).keySet());
+            names = NamePattern.select(
+                    regex, consumer.listTopics(LIST_TOPICS_TIMEOUT).keySet());
             refusal = null;
         } catch (TimeoutException unanswered) {
             return Optional.empty();

@@ -74,7 +74,10 @@ final class MemberDirectory implements TopicState.Builder, AutoCloseable {
         return put(descriptor, () -> {});
     }
 
-    /** The same after a step that runs on the calling thread, and only if there is room for the descriptor. */
+    /**
+     * Like {@link #put(MemberDescriptor)}, but runs {@code first} on the calling thread before the write. Does neither if there is no room
+     * for the descriptor.
+     */
     CompletionStage<Optional<MemberDescriptor>> put(MemberDescriptor descriptor, Runnable first) {
         byte[] value = DescriptorJson.value(descriptor);
         synchronized (this) {

@@ -138,7 +138,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         return positionsRead();
     }
 
-    /** The same for the partitions that are being read. */
+    /** The next offset to give out, for the partitions that are being read. */
     Map<TopicPartition, Long> positionsRead() {
         Map<TopicPartition, Long> positions = new HashMap<>();
         buffer.forEach(record -> positions.putIfAbsent(partition(record), record.offset()));

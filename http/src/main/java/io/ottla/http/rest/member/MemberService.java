@@ -90,7 +90,7 @@ public final class MemberService implements AutoCloseable {
         return at(call, id, body, MemberConsumer.class, action);
     }
 
-    /** The same for a member of this kind; one of another kind is not found. */
+    /** Runs an action on the thread of a member of this kind, or forwards the call to the owner. A member of another kind is not found. */
     public <C extends GroupClient> CompletionStage<HttpResponse> at(
             Call call, MemberId id, ByteString body, Class<C> kind, Function<C, CompletionStage<HttpResponse>> action) {
         return route(
@@ -144,7 +144,7 @@ public final class MemberService implements AutoCloseable {
         return delete(call, id, consumer -> {}, answer);
     }
 
-    /** The same, after a last action on the thread of a member that runs. */
+    /** Deletes a member. If the member runs, {@code before} first runs on its thread. */
     public CompletionStage<HttpResponse> delete(
             Call call, MemberId id, Consumer<MemberConsumer> before, Supplier<HttpResponse> answer) {
         Function<GroupClient, CompletionStage<Boolean>> last = client -> {

@@ -48,7 +48,7 @@ public final class RegistryFormats implements SchemaFormats {
     private static final int SERIALIZATION = 42207;
     private static final int UNAVAILABLE = 50002;
     private static final int REGISTRYS_INVALID_SCHEMA = 42201;
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long REGISTRY_TIMEOUT_SECONDS = 30;
 
     private final SchemaRegistry registry;
     private final SchemaChoice choice;
@@ -199,7 +199,7 @@ public final class RegistryFormats implements SchemaFormats {
     static <T> T await(CompletionStage<Outcome<T>> asked) {
         Outcome<T> outcome;
         try {
-            outcome = asked.toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            outcome = asked.toCompletableFuture().get(REGISTRY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw HttpError.coded(UNAVAILABLE, "The node is being stopped");

@@ -48,7 +48,7 @@ public final class NewestRecords implements AutoCloseable {
     private static final long MAX_TIMEOUT_MS = 50_000;
 
     /** A search goes on beyond its timeout until it has passed an offset, but no longer than this. */
-    private static final long PATIENCE_MS = 5_000;
+    private static final long FIRST_PROGRESS_TIMEOUT_MS = 5_000;
 
     private final BoundsLookups lookups;
     private final CallerReaders readers;
@@ -91,7 +91,7 @@ public final class NewestRecords implements AutoCloseable {
             long beganNanos = System.nanoTime();
             List<ConsumerRecord<byte[], byte[]>> found = search.next(1, () -> {
                 long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-                return tookMs >= timeoutMs && (tookMs >= PATIENCE_MS || search.remaining() < offsets);
+                return tookMs >= timeoutMs && (tookMs >= FIRST_PROGRESS_TIMEOUT_MS || search.remaining() < offsets);
             });
             if (!found.isEmpty()) {
                 return HttpResponse.create()

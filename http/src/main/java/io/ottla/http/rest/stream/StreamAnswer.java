@@ -133,7 +133,10 @@ public final class StreamAnswer {
         return answer(call, memory, 0, frames(call, opening, Optional.empty(), format, records), true, NO_DIALOGUE);
     }
 
-    /** The same for a queue. It tells its id first, and the texts that a client sends on a WebSocket may get answers among the records. */
+    /**
+     * Like {@link #explained}, but for a queue. The stream sends its id first. The texts that a client sends on a WebSocket may get answers
+     * among the records.
+     */
     public static HttpResponse ofQueue(
             Call call,
             ReadMemory memory,

@@ -32,7 +32,7 @@ final class V2Body {
         return node;
     }
 
-    /** The same; an empty body is an empty object. */
+    /** The object in the body, if it has only these fields. An empty body is an empty object. */
     static JsonNode optionalObject(ByteString bytes, Set<String> fields) {
         return bytes.isEmpty() ? Json.object() : object(bytes, fields);
     }

@@ -133,7 +133,7 @@ record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats 
         call.query(RECEIVED).ifPresent(consumer::received);
     }
 
-    /** The same read, which confirms this token. */
+    /** The URL of the next read. It has this call's query, and confirms this token. */
     private static String nextRead(Call call, String recordsUrl, String token) {
         Map<String, String> query =
                 new TreeMap<>(call.request().getUri().query().toMap());

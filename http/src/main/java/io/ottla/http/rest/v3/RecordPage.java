@@ -24,7 +24,7 @@ final class RecordPage {
         return response(Resources.list(kind, self, List.of()), format, records);
     }
 
-    /** The same in this empty list. */
+    /** The answer, with the records put into this empty list. */
     static HttpResponse response(ObjectNode list, ChosenFormats format, List<ConsumerRecord<byte[], byte[]>> records) {
         byte[] empty = Json.bytes(list);
         ByteString body = ByteString.fromArrayUnsafe(empty)

@@ -30,7 +30,7 @@ public record PartitionProgress(
         return copy.lastRecord();
     }
 
-    /** The same partition and epoch at other offsets. */
+    /** A copy of this progress with other offsets. The partition and the epoch stay. */
     PartitionProgress at(long otherOffset, long otherCopyOffset) {
         return new PartitionProgress(
                 otherOffset, epoch, ids, clusterId, new CopyEnd(otherCopyOffset, copy.hasMarker()), ownAliases);

@@ -291,7 +291,7 @@ public record LinkAdmin(Admin admin) {
         return allEnds(topics(topics), IsolationLevel.READ_UNCOMMITTED);
     }
 
-    /** The same up to the first open transaction. */
+    /** Like {@link #allEnds(Collection)}, but each partition ends at its first open transaction. */
     public Map<TopicPartition, Long> allStableEnds(Collection<String> topics) {
         return allEnds(topics(topics), IsolationLevel.READ_COMMITTED);
     }

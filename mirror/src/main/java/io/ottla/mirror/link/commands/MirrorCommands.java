@@ -37,7 +37,7 @@ final class MirrorCommands {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorCommands.class);
 
     /** A failover does not depend on the source. Its topics become writable meanwhile. */
-    private static final Duration SOURCE_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration FAILOVER_SOURCE_TIMEOUT = Duration.ofSeconds(2);
 
     private static final String SOURCE_RECREATED =
             "the source topic was recreated, so its records are only in the source: delete it here and run 'resume --all', or exclude it";
@@ -262,7 +262,7 @@ final class MirrorCommands {
                 name -> mirrors.containsKey(name) && mirrors.get(name).isLinked());
         act(MirrorAction.FAILOVER);
         try {
-            refuseUnmirrored(SOURCE_PATIENCE, false, false);
+            refuseUnmirrored(FAILOVER_SOURCE_TIMEOUT, false, false);
         } catch (KafkaException unanswered) {
             LOG.warn(
                     "link {}: the source does not list its topics, so the failover names none that lacks a mirror: {}",

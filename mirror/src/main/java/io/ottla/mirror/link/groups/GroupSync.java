@@ -70,7 +70,7 @@ public final class GroupSync {
         ROUND,
         /** The groups are about to move. */
         MOVE,
-        /** The same, and a pending commit is a failure. */
+        /** The groups are about to move, and a pending commit is a failure. */
         LAST
     }
 

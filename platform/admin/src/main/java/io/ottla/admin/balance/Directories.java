@@ -46,7 +46,7 @@ public final class Directories {
         return new Directories(admin, result(admin.describeCluster().nodes()));
     }
 
-    /** The same, and the brokers that are down count as silent. */
+    /** Asks all brokers that are up, and counts those that are down as silent. */
     public static Directories ofAll(Admin admin) {
         Collection<Node> nodes = result(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
                 .nodes());

@@ -50,7 +50,7 @@ public final class Elections {
         return elect(ElectionType.PREFERRED, null);
     }
 
-    /** The same for these partitions of a topic, or for all of it. */
+    /** Like {@link #preferred()}, but for these partitions of a topic, or for the whole topic. */
     public List<Outcome> preferred(String topic, List<Integer> partitions) {
         return elect(
                 ElectionType.PREFERRED,

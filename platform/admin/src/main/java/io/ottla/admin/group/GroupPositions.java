@@ -35,7 +35,7 @@ public record GroupPositions(
         return KafkaResults.result(ask(admin, group, shared));
     }
 
-    /** The same without waiting. */
+    /** Like {@link #read}, but does not block. */
     public static KafkaFuture<GroupPositions> ask(Admin admin, String group, boolean shared) {
         return Objects.requireNonNull(
                 new PositionQuery(admin).ask(List.of(group), shared).get(group));

@@ -18,7 +18,7 @@ public final class Threads {
         return daemon(SHARED, name, work);
     }
 
-    /** The same in a given group. */
+    /** Like {@link #daemon(String, Runnable)}, but the thread is in the given group. */
     public static Thread daemon(ThreadGroup group, String name, Runnable work) {
         Thread thread = new Thread(group, work, name, 0, false);
         // Newer JDKs would give it the system's loader.

@@ -55,7 +55,7 @@ final class AvroWriter {
         PLAIN,
         /** Also all that Avro's own JSON decoder takes. In a string of bytes, each character is one byte. */
         STANDARD,
-        /** The same without what that decoder drops. */
+        /** Like {@link #STANDARD}, but without the data that Avro's own JSON decoder drops. */
         STRICT
     }
 

@@ -22,7 +22,7 @@ public final class Bytes {
         return exact ? Optional.of(text) : Optional.empty();
     }
 
-    /** The same if the string also has no control characters but white space and the escape of terminal colours. */
+    /** The bytes as a string if they are UTF-8 and have no control characters but white space and the escape of terminal colours. */
     public static Optional<String> printable(byte[] bytes) {
         for (byte one : bytes) {
             if ((one >= 0 && one < '\t') || (one > '\r' && one < 0x1b)) {

@@ -74,7 +74,7 @@ public final class JsonData {
         }
     }
 
-    /** The same for the value at whose first token a parser stands. The parser ends at its last. */
+    /** The value at whose first token the parser stands, as one line. The parser ends at the value's last token. */
     public static byte[] compact(JsonParser in, int expectedBytes) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream(expectedBytes);
         try (JsonGenerator out = generator(line)) {
@@ -137,7 +137,7 @@ public final class JsonData {
         return text(value, new DecodedSize(Long.MAX_VALUE));
     }
 
-    /** The same for decoded data, whose names and symbols a schema may make long. Throws {@link TooLargeData}. */
+    /** Like {@link #text(JsonNode)}, but for decoded data, whose names and symbols a schema may make long. Throws {@link TooLargeData}. */
     public static String text(JsonNode value, DecodedSize size) {
         StringBuilder text = new StringBuilder();
         try (JsonGenerator out = new PlainDecimals(MAPPER.createGenerator(size.writingTo(text)))) {

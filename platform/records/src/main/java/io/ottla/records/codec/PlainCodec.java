@@ -51,7 +51,7 @@ public interface PlainCodec {
      */
     byte[] write(Data data);
 
-    /** The same for data that {@code former} has read. What its JSON leaves open keeps the meaning that it had there. */
+    /** Like {@link #write}, but for data that {@code former} has read. What the JSON leaves open keeps the meaning that it had there. */
     default byte[] rewrite(Data data, PlainCodec former) {
         return write(data);
     }
@@ -93,7 +93,7 @@ public interface PlainCodec {
     /** Data that shows the fields, for somebody to fill in. */
     JsonNode sample();
 
-    /** The same for one of the {@link #messages}. */
+    /** Like {@link #sample()}, but for one of the {@link #messages}. */
     default JsonNode sample(String message) {
         return sample();
     }

@@ -37,7 +37,7 @@ public final class AvroParseCost {
         cost.resolve();
     }
 
-    /** The same if the names are resolved again after each reference. */
+    /** Like {@link #check}, but for a parse that resolves the names again after each reference. */
     static void checkOneByOne(String text, List<NamedSchema> references) {
         AvroParseCost cost = new AvroParseCost();
         for (NamedSchema reference : references) {

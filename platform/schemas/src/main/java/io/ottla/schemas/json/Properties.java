@@ -32,7 +32,7 @@ final class Properties {
                 .toList();
     }
 
-    /** The same for all names that match a pattern. */
+    /** The schema that applies to all property names that match a pattern. */
     static SchemaView ofPattern(SchemaView schema, String pattern) {
         JsonNode own = schema.get("patternProperties").get(pattern);
         return own == null ? schema.child("additionalProperties") : schema.with(own);

@@ -82,7 +82,7 @@ final class TokenStream {
         return StringLiterals.unescaped(rawString());
     }
 
-    /** The same, escapes still in place. */
+    /** Like {@link #string}, but leaves the escapes in place. */
     String rawString() {
         if (peek().kind() != Token.Kind.STRING) {
             throw expected("a string");

@@ -83,7 +83,7 @@ public final class AccessGate implements Gate {
         return new AccessGate(callers, Optional.empty(), sites, nodes, Optional.empty(), nodes);
     }
 
-    /** The same gate, whose passwords and tokens pass this limit. */
+    /** A copy of this gate whose passwords and tokens must pass this limit. */
     public AccessGate limitedBy(LoginLimit limit) {
         Callers limited = new Callers(callers.users(), callers.tokens(), callers.signed(), limit);
         return new AccessGate(
@@ -95,12 +95,12 @@ public final class AccessGate implements Gate {
                 tickets);
     }
 
-    /** The same gate, which also admits the cluster's users and subjects every caller to the cluster's ACLs. */
+    /** A copy of this gate that also admits the cluster's users, and subjects every caller to the cluster's ACLs. */
     public AccessGate with(ClusterUsers users) {
         return new AccessGate(callers, Optional.of(new ClusterCallers(callers, users)), sites, nodes, signIn, tickets);
     }
 
-    /** The same gate, which lets the console's users sign in at the issuer of its signed tokens. */
+    /** A copy of this gate that lets the console's users sign in at the issuer of its signed tokens. */
     public AccessGate withSignIn(OidcSettings client) {
         OidcSettings.requireIssuer(callers.signed().map(SignedTokens::settings));
         return new AccessGate(
@@ -112,7 +112,7 @@ public final class AccessGate implements Gate {
                 tickets);
     }
 
-    /** The same gate, which takes the {@link StreamTickets} that were issued under this key. */
+    /** A copy of this gate that accepts the {@link StreamTickets} that were issued under this key. */
     public AccessGate withTickets(Supplier<NodeKey> key) {
         return new AccessGate(callers, cluster, sites, nodes, signIn, key);
     }

@@ -15,7 +15,7 @@ public record LoginResult(Optional<Identity> user, String reason) {
         return of(Identity.ofUser(user));
     }
 
-    /** The same for a user who may have groups. */
+    /** The credentials belong to this user, who may have groups. */
     public static LoginResult of(Identity user) {
         return new LoginResult(Optional.of(user), "");
     }

@@ -117,7 +117,7 @@ final class SignedTokens implements HealthCheck {
         });
     }
 
-    /** The same for the ID token of a sign-in (OpenID Connect Core, 3.1.3.7). */
+    /** The user of a sign-in's ID token, or why the token does not count (OpenID Connect Core, 3.1.3.7). */
     LoginResult verifyIdentity(String token, String clientId, String nonce) {
         return verify(verifier(settings, Optional.of(clientId), keys), token, claims -> {
             if (!nonce.equals(claims.getClaimValue("nonce"))) {

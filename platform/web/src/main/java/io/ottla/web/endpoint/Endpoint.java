@@ -78,43 +78,43 @@ public record Endpoint(
         return call -> pool.submit(call, () -> work.apply(call));
     }
 
-    /** The same with the request's body. It arrives first, so a slow client holds no thread. */
+    /** Like {@link #blocking}, but the work takes the request's body. The body arrives first, so a slow client holds no thread. */
     public static Handler blockingWithBody(CallPool pool, BiFunction<Call, ByteString, HttpResponse> work) {
         return call -> call.body().thenCompose(body -> pool.submit(call, () -> work.apply(call, body)));
     }
 
-    /** The same, taking a body of this schema. */
+    /** A copy of this endpoint that takes a body of this schema. */
     public Endpoint taking(String schema) {
         return new Endpoint(method, path, handler, summary, Optional.of(schema), status, answer, query, right);
     }
 
-    /** The same, answering success with a body of this schema. */
+    /** A copy of this endpoint that answers success with a body of this schema. */
     public Endpoint answering(String schema) {
         return new Endpoint(method, path, handler, summary, request, status, Optional.of(schema), query, right);
     }
 
-    /** The same, answering success with this status. */
+    /** A copy of this endpoint that answers success with this status. */
     public Endpoint with(int successStatus) {
         return new Endpoint(method, path, handler, summary, request, successStatus, answer, query, right);
     }
 
-    /** The same, with these parameters of the query. */
+    /** A copy of this endpoint with these query parameters. */
     public Endpoint asking(String... parameters) {
         return new Endpoint(method, path, handler, summary, request, status, answer, List.of(parameters), right);
     }
 
-    /** The same below another path. */
+    /** A copy of this endpoint whose path has this prefix. */
     public Endpoint below(String prefix) {
         return new Endpoint(
                 method, PathTemplate.of(prefix + path.text()), handler, summary, request, status, answer, query, right);
     }
 
-    /** The same, answered by another handler. */
+    /** A copy of this endpoint with another handler. */
     public Endpoint answeredBy(Handler other) {
         return new Endpoint(method, path, other, summary, request, status, answer, query, right);
     }
 
-    /** The same, whose refusals are of the type that the function finds for a call, where they would be plain JSON. */
+    /** A copy of this endpoint whose refusals have the content type that the function finds for a call, instead of plain JSON. */
     public Endpoint refusingAs(Function<Call, ContentType> type) {
         return answeredBy(call -> {
             Function<HttpError, HttpResponse> told = refusal -> refusal.response(type.apply(call));
@@ -126,7 +126,7 @@ public record Endpoint(
         });
     }
 
-    /** The same, for callers with this right. */
+    /** A copy of this endpoint for callers with this right. */
     public Endpoint needs(Right needed) {
         return new Endpoint(method, path, handler, summary, request, status, answer, query, Optional.of(needed));
     }

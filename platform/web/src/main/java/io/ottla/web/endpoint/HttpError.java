@@ -75,7 +75,7 @@ public final class HttpError extends RuntimeException {
         return JsonError.response(StatusCodes.get(status), code, reason());
     }
 
-    /** The same answer as another type of JSON. */
+    /** Like {@link #response()}, but with another JSON content type. */
     HttpResponse response(ContentType type) {
         HttpResponse plain = response();
         return plain.entity() instanceof HttpEntity.Strict body

@@ -64,7 +64,7 @@ public record Rights(Authority authority, String principal, InetAddress address,
         return method.equals(HttpMethods.GET) ? AclOperation.DESCRIBE : AclOperation.ALTER;
     }
 
-    /** The same rights under another name in the audit log. */
+    /** A copy of these rights under another API name in the audit log. */
     public Rights withApi(String name) {
         return new Rights(authority, principal, address, name);
     }

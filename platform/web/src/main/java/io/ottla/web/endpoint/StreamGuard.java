@@ -69,7 +69,7 @@ public final class StreamGuard {
                         : Source.single(ByteString.fromString(json(error) + "\n")));
     }
 
-    /** The same for the messages of a WebSocket. */
+    /** Makes an {@link HttpError} that fails these WebSocket messages their last element. */
     public static Source<Message, NotUsed> explainedMessages(Source<Message, NotUsed> messages) {
         return explained(messages, error -> Source.<Message>single(TextMessage.create(json(error))));
     }

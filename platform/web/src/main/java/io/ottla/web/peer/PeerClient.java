@@ -82,7 +82,7 @@ public final class PeerClient {
         return whileAlive(nodeId, url -> sendSigned(request.withUri(url + target), peers.callKey(nodeId), caller));
     }
 
-    /** The same for a process beside a node, which has a key of its own. The request holds the whole URL. */
+    /** Sends a signed request to a process beside a node, which has a key of its own. The request holds the whole URL. */
     public CompletionStage<HttpResponse> sendSigned(HttpRequest request, NodeKey key, String caller) {
         return AkkaStages.inPlace(Http.get(system)
                 .singleRequest(

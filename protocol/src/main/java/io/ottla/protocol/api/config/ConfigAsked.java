@@ -53,7 +53,7 @@ record ConfigAsked(byte typeId, String name, List<Change> changes) {
         return new ConfigResource(type(), name);
     }
 
-    /** The same resource with nothing asked of it: equal for requests about the same resource. */
+    /** This resource with nothing asked of it. The key is equal for all requests about one resource. */
     ConfigAsked key() {
         return new ConfigAsked(typeId, name, List.of());
     }

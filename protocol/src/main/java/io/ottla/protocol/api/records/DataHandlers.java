@@ -19,7 +19,7 @@ public final class DataHandlers {
         return create(broker, traffic, Contracts.NONE);
     }
 
-    /** The same for a broker that checks data contracts. */
+    /** Like {@link #create(Broker, TrafficMetrics)}, but for a broker that checks data contracts. */
     public static List<ApiHandler<?, ?>> create(Broker broker, TrafficMetrics traffic, Contracts contracts) {
         traffic.retainTopics(
                 topic -> broker.metadata().image().topics().topic(topic).isPresent());

@@ -38,7 +38,7 @@ final class PendingFetch {
     private static final Logger LOG = LoggerFactory.getLogger(PendingFetch.class);
 
     /** A fetch waits so long for the reads from disk that it has begun, so that their records share a response. */
-    private static final int DISK_PATIENCE_MS = 250;
+    private static final int DISK_READ_TIMEOUT_MS = 250;
 
     private final Broker broker;
     private final PartitionReader reader;
@@ -86,7 +86,7 @@ final class PendingFetch {
         reads.forEach(PartitionRead::release);
         CompletableFuture<Boolean> due = new CompletableFuture<>();
         ClientConnection.Cancellable patience =
-                context.connection().schedule(() -> due.complete(true), DISK_PATIENCE_MS);
+                context.connection().schedule(() -> due.complete(true), DISK_READ_TIMEOUT_MS);
         loaded.get().thenRun(() -> due.complete(true));
         due.minimalCompletionStage()
                 .thenRunAsync(

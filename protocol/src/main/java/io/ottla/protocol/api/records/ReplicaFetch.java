@@ -31,7 +31,7 @@ final class ReplicaFetch {
      * A watermark alone is told after a moment, in which records mostly come that take it along: an answer for every watermark would
      * double the number of fetches.
      */
-    private static final int WATERMARK_PATIENCE_MS = 20;
+    private static final int WATERMARK_DELAY_MS = 20;
 
     private final Broker broker;
     private final TrafficMetrics traffic;
@@ -107,7 +107,7 @@ final class ReplicaFetch {
             } else if (!found.isEmpty() && !patienceBegan) {
                 patienceBegan = true;
                 cancelTimer();
-                timer = context.connection().schedule(this::end, Math.min(limits.maxWaitMs(), WATERMARK_PATIENCE_MS));
+                timer = context.connection().schedule(this::end, Math.min(limits.maxWaitMs(), WATERMARK_DELAY_MS));
             }
         } catch (RuntimeException failure) {
             LOG.error(

@@ -43,7 +43,7 @@ final class ShareFetchExchange {
     static final byte RECORD_LIMIT = 1;
 
     /** How long a fetch waits for share partitions that are new to its session, before it asks the others. */
-    private static final long LOAD_PATIENCE_MS = 1_000;
+    private static final long LOAD_TIMEOUT_MS = 1_000;
 
     /** A session may name topics that this node has not heard of yet, but not without bound. */
     private static final int MAX_UNKNOWN_PARTITIONS = 1_000;
@@ -207,7 +207,7 @@ final class ShareFetchExchange {
             timers.add(context.connection().schedule(fetch::expire, request.maxWaitMs()));
         }
         if (!unconfirmed.isEmpty()) {
-            timers.add(context.connection().schedule(fetch::start, LOAD_PATIENCE_MS));
+            timers.add(context.connection().schedule(fetch::start, LOAD_TIMEOUT_MS));
         }
         session.await(fetch, !targets.isEmpty());
         Countdown confirmed = new Countdown(unconfirmed.size(), fetch::start);

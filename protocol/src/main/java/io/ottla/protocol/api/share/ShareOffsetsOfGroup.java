@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Fills one group's part of a DescribeShareGroupOffsets response: start offsets from the share coordinators, lags from the leaders. */
 final class ShareOffsetsOfGroup {
-    private static final long LEADER_PATIENCE_MS = 5_000;
+    private static final long LEADER_TIMEOUT_MS = 5_000;
 
     private final ClusterView cluster;
     private final Broker broker;
@@ -152,7 +152,7 @@ final class ShareOffsetsOfGroup {
         return broker.shares()
                 .figures(one.id(), isAdded)
                 .toCompletableFuture()
-                .completeOnTimeout(Optional.empty(), LEADER_PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(Optional.empty(), LEADER_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .thenAccept(found -> found.ifPresent(figures -> ShareTags.put(one.answer(), figures)
                         .setLag(figures.lag())
                         .setStartOffset(Math.max(0, one.answer().startOffset()))));
@@ -186,7 +186,7 @@ final class ShareOffsetsOfGroup {
                                 .thenAccept(ends::putAll)
                                 .toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
-                .orTimeout(LEADER_PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .orTimeout(LEADER_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .handle((_, failure) -> ends);
     }
 }

@@ -16,7 +16,7 @@ final class ShareTopicCount {
         note(target.topic(), errorCode);
     }
 
-    /** The same by its topic's name, which is empty for an unknown one. */
+    /** Notes how one partition of the named topic has fared. The name is empty for an unknown topic. */
     void note(String topic, short errorCode) {
         failedByTopic.merge(topic, errorCode != Errors.NONE.code(), Boolean::logicalOr);
     }

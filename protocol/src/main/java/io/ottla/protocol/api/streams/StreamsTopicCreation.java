@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * does not wait for them: a later one tells what went wrong. Usable from any thread.
  */
 final class StreamsTopicCreation {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(30);
 
     /** All members of a group ask for the same topics, and the controller is asked once in this time. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -80,7 +80,7 @@ final class StreamsTopicCreation {
 
     private void send(RequestContext cause, List<NewTopic> topics) {
         var _ = broker.controller()
-                .createAutomatically(cause.author(broker), topics, PATIENCE)
+                .createAutomatically(cause.author(broker), topics, CREATION_TIMEOUT)
                 .whenComplete((changed, failure) -> {
                     if (failure == null) {
                         changed.results().forEach(result -> end(result.key(), result.error(), result.message()));
@@ -96,7 +96,7 @@ final class StreamsTopicCreation {
         long now = System.nanoTime();
         Attempt last = attempts.get(topic);
         Optional<String> failure =
-                last == null || now - last.startedNanos > PATIENCE.toNanos() ? Optional.empty() : last.failure;
+                last == null || now - last.startedNanos > CREATION_TIMEOUT.toNanos() ? Optional.empty() : last.failure;
         failure.ifPresent(words -> failures.put(topic, words));
         if (last != null && now - last.startedNanos < RETRY_NANOS) {
             return false;

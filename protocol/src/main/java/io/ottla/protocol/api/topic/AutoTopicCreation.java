@@ -34,7 +34,7 @@ public final class AutoTopicCreation {
      * How long a request waits. Past it the client is told that the topic is unknown and asks again, while the creation
      * goes on.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(2);
 
     private static final int CLUSTER_DEFAULT = -1;
 
@@ -44,7 +44,7 @@ public final class AutoTopicCreation {
             RateLimitedLog.onceAMinute(LoggerFactory.getLogger(AutoTopicCreation.class)::warn);
 
     public AutoTopicCreation(Broker broker) {
-        this(broker, PATIENCE);
+        this(broker, CREATION_TIMEOUT);
     }
 
     AutoTopicCreation(Broker broker, Duration patience) {

@@ -44,7 +44,9 @@ public final class RequestParser {
         return parse(frame, null, bytes -> {});
     }
 
-    /** The same, and tells {@code charge} of the heap that this caller's request takes; see {@link RequestReader}. */
+    /**
+     * Like {@link #parse(ByteBuffer)}, but tells {@code charge} of the heap that this caller's request takes; see {@link RequestReader}.
+     */
     public ParsedRequest parse(ByteBuffer frame, @Nullable Caller caller, LongConsumer charge) {
         short key = frame.getShort(0);
         short version = frame.getShort(VERSION_AT);

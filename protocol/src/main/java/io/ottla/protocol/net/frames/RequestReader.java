@@ -20,7 +20,7 @@ public final class RequestReader extends ByteBufferAccessor {
     /** An element of an array, its counterpart in the response, and the handler's entries for it. */
     public static final int ELEMENT_BYTES = 256;
 
-    /** The same for an element that is a plain number. At the default heap, {@link #MAX_FIELDS} of them fit. */
+    /** Like {@link #ELEMENT_BYTES}, but for an element that is a plain number. At the default heap, {@link #MAX_FIELDS} of them fit. */
     static final int SMALL_ELEMENT_BYTES = 100;
 
     /** Among small elements, one with a name or an id is a group or a topic, and takes this much more. */

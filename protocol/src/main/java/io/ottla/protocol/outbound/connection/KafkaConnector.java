@@ -53,7 +53,10 @@ public final class KafkaConnector implements AutoCloseable {
         return ConnectorSettings.certificates(settings);
     }
 
-    /** The same login with the key stores read again; close only one of the two. Blocks, and throws as {@link #of} does. */
+    /**
+     * A connector that shares this one's login, with the key stores read again. Close only one of the two. Blocks, and throws as
+     * {@link #of} does.
+     */
     public KafkaConnector withTlsOf(Map<String, ?> settings) {
         return new KafkaConnector(ConnectorSettings.tls(settings).orElse(null), sasl, connectTimeout, loginTimeout);
     }

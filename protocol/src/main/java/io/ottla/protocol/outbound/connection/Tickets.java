@@ -65,7 +65,10 @@ public final class Tickets {
         return issue(image, issuer, key, principal, Identity.NO_GROUPS);
     }
 
-    /** The same for a principal with the groups of an {@link Identity}. */
+    /**
+     * A ticket for a principal with the groups of an {@link Identity}. Empty until the metadata holds the issuer's registration and the
+     * secret.
+     */
     public static Optional<String> issue(
             MetadataImage image,
             int issuer,

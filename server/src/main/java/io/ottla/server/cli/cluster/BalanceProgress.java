@@ -30,7 +30,7 @@ public final class BalanceProgress implements AutoCloseable {
         show(left, bytes);
     }
 
-    /** The same for moves that never pause. */
+    /** Shows what is left of moves that never pause. */
     public void show(int left, long bytes) {
         most = Math.max(most, left);
         mostBytes = Math.max(mostBytes, bytes);

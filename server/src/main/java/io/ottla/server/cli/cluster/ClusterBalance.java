@@ -23,7 +23,7 @@ public final class ClusterBalance {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
     /** A controller is replaced within seconds. */
-    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final Duration CONTROLLER_TIMEOUT = Duration.ofSeconds(45);
 
     private final Admin admin;
     private final BalanceOrders orders;
@@ -35,7 +35,7 @@ public final class ClusterBalance {
 
     /** The plan as of now. It waits out a change of the controller. */
     BalanceStatus status() {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + CONTROLLER_TIMEOUT.toNanos();
         while (true) {
             try {
                 return describe();
@@ -48,7 +48,7 @@ public final class ClusterBalance {
         }
     }
 
-    /** The same, with one attempt. */
+    /** Like {@link #status}, but makes only one attempt. */
     BalanceStatus describe() {
         try {
             return orders.status();

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 final class ClusterSecretCommand implements Callable<Integer> {
     private static final ConfigResource SECRET = new ConfigResource(ConfigResource.Type.TOPIC, NodeSecret.PLACE.name());
     private static final Duration LOOK_EVERY = Duration.ofMillis(200);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration CONFIRMATION_TIMEOUT = Duration.ofMinutes(1);
 
     private final Console console;
 
@@ -83,7 +83,7 @@ final class ClusterSecretCommand implements Callable<Integer> {
     }
 
     private State await(Admin admin, Predicate<State> reached) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + CONFIRMATION_TIMEOUT.toNanos();
         State state = describe(admin);
         while (!reached.test(state)) {
             if (System.nanoTime() - deadline > 0) {

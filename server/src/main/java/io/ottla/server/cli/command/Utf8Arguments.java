@@ -28,7 +28,7 @@ public final class Utf8Arguments {
         return ascii ? decoded : restore(decoded, commandLine(), localeCharset());
     }
 
-    /** The same for a given command line, whose last words are the arguments. */
+    /** Like {@link #restore(List)}, but for a given command line, whose last words are the arguments. */
     static List<String> restore(List<String> decoded, List<byte[]> commandLine, Charset locale) {
         List<String> restored = new ArrayList<>();
         int first = commandLine.size() - decoded.size();

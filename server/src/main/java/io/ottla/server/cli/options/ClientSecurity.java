@@ -31,7 +31,7 @@ public final class ClientSecurity {
         addTrust(settings, "location", certificates.toAbsolutePath().toString());
     }
 
-    /** The same with one setting of the trust store. */
+    /** Switches TLS on and trusts the PEM certificates that one setting of the trust store gives. */
     static void addTrust(Map<String, String> settings, String kind, String value) {
         settings.put(PROTOCOL, usesSasl(settings) ? "SASL_SSL" : "SSL");
         settings.keySet().removeIf(name -> name.startsWith("ssl.truststore."));

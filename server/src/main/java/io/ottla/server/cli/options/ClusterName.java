@@ -68,7 +68,7 @@ public record ClusterName(Optional<String> profile, String address, Supplier<Opt
         }
     }
 
-    /** The same cluster, whose name is known already. */
+    /** A copy for a cluster whose name is known already. */
     public ClusterName called(String name) {
         return new ClusterName(profile, address, () -> Optional.of(name));
     }
@@ -88,7 +88,7 @@ public record ClusterName(Optional<String> profile, String address, Supplier<Opt
         announce(console, "");
     }
 
-    /** The same behind another sentence. */
+    /** Like {@link #announce(Console)}, but prints the sentence {@code before} first. */
     public void announce(Console console, String before) {
         if (console.errIsTerminal() || profile.isPresent()) {
             console.err().println(before + sentence());

@@ -21,7 +21,7 @@ public final class Words {
         return escaped(CONTROL, text);
     }
 
-    /** The same, except for tabs and the ends of lines. */
+    /** Like {@link #oneLine}, but leaves tabs and line ends as they are. */
     static String lines(String text) {
         return escaped(CONTROL_IN_LINES, text);
     }

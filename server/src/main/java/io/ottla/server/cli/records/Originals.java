@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells whether a line's key is still at its offset. A name does not show that: the line may be of another cluster, or an earlier topic. */
 final class Originals implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(10);
 
     /** What is read ahead for the next lines of a partition. */
     private static final int AHEAD_OFFSETS = 500;
@@ -74,12 +74,12 @@ final class Originals implements AutoCloseable {
 
     private Range offsets(TopicPartition partition) {
         return new Range(
-                consumer().beginningOffsets(List.of(partition), PATIENCE).getOrDefault(partition, 0L),
-                consumer().endOffsets(List.of(partition), PATIENCE).getOrDefault(partition, 0L));
+                consumer().beginningOffsets(List.of(partition), LOOKUP_TIMEOUT).getOrDefault(partition, 0L),
+                consumer().endOffsets(List.of(partition), LOOKUP_TIMEOUT).getOrDefault(partition, 0L));
     }
 
     private void read(TopicPartition partition, Range range, Map<Long, Integer> keys) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + LOOKUP_TIMEOUT.toNanos();
         long[] bytes = {0};
         keys.clear();
         RangeReader.of(consumer())

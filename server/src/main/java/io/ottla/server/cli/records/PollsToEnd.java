@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.RetriableException;
 /** Polls a consumer's partitions up to their ends. It counts idle polls instead of time, because printing may block on a pager. */
 final class PollsToEnd {
     private static final Duration POLL = Duration.ofMillis(500);
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration IDLE_TIMEOUT = Duration.ofSeconds(60);
 
     private final Consumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, Long> ends;
@@ -44,7 +44,7 @@ final class PollsToEnd {
                         record.offset() < Present.in(ends, new TopicPartition(record.topic(), record.partition())))
                 .toList();
         idlePolls = left() == before ? idlePolls + 1 : 0;
-        if (idlePolls > PATIENCE.dividedBy(POLL)) {
+        if (idlePolls > IDLE_TIMEOUT.dividedBy(POLL)) {
             idlePolls = 0;
             remarkSilence(
                     consumer,
@@ -60,7 +60,7 @@ final class PollsToEnd {
         if (isDeleted(consumer, topic)) {
             throw new CommandFailure("topic '" + topic + "' was deleted");
         }
-        err.println("ottla: nothing has come for " + PATIENCE.toSeconds()
+        err.println("ottla: nothing has come for " + IDLE_TIMEOUT.toSeconds()
                 + " s; still waiting for the leader of partition "
                 + Words.commas(
                         silent.stream().map(TopicPartition::partition).sorted().toList()));

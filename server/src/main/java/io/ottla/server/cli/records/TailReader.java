@@ -182,7 +182,7 @@ final class TailReader {
         }
     }
 
-    /** The same for the matches of a search, which come in order of time up to the present end. */
+    /** Like {@link #read}, but prints the matches of a search. Up to the present end, they come in order of time. */
     void search(TailStart start, boolean follow, RecordPrinter printer, TailSearch search) {
         Map<TopicPartition, Range> ranges =
                 rangesFrom(start instanceof TailStart.LastRecords ? starts : positions(start));
@@ -231,7 +231,7 @@ final class TailReader {
         TimeSearch search = new TimeSearch(RangeReader.of(consumer), ranges, instant.toEpochMilli());
         while (!search.isDone()) {
             long began = System.nanoTime();
-            if (!search.advance(() -> System.nanoTime() - began > PollsToEnd.PATIENCE.toNanos())) {
+            if (!search.advance(() -> System.nanoTime() - began > PollsToEnd.IDLE_TIMEOUT.toNanos())) {
                 PollsToEnd.remarkSilence(consumer, search.unfinished(), err);
             }
         }

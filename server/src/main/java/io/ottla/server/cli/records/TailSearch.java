@@ -73,7 +73,7 @@ final class TailSearch {
             List<ConsumerRecord<byte[], byte[]>> matches = search.next(
                     limit.getAsInt(),
                     () -> System.nanoTime() - began
-                            > (search.remaining() < before ? STEP : PollsToEnd.PATIENCE).toNanos());
+                            > (search.remaining() < before ? STEP : PollsToEnd.IDLE_TIMEOUT).toNanos());
             if (search.remaining() == before) {
                 throw new CommandFailure("the search stands still, because a partition's leader does not answer");
             }

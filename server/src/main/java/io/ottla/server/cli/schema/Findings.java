@@ -42,7 +42,7 @@ final class Findings {
         return sentences.stream().distinct().toList();
     }
 
-    /** The same for the message of a refused registration. */
+    /** The message of a refused registration, with its findings worded by {@link #explain}. */
     static String explainRefusal(String message) {
         Matcher refusal = REFUSAL.matcher(message);
         return !refusal.matches()

@@ -31,7 +31,10 @@ import org.apache.kafka.streams.errors.ProcessorStateException;
  */
 public record Checkpoint(Path folder) {
     private static final String HEADER = "ottla-checkpoint 1";
-    /** The same format for a task whose values have headers. Release 0.1.0 would misread them, and does not trust this line. */
+    /**
+     * The header for a task whose values have headers; the format is unchanged. Release 0.1.0 would misread those values, and does not
+     * trust this line.
+     */
     private static final String HEADER_OF_NEWER_STORES = "ottla-checkpoint 2";
 
     private static final String REQUIRES = "+";

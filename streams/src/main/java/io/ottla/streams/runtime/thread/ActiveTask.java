@@ -220,7 +220,7 @@ final class ActiveTask implements TaskMetadata {
     long awaitedTime(long present) {
         long nowMs = app.time().milliseconds();
         if (lastTime >= present
-                || (awaitsSinceMs != NEVER && Math.abs(nowMs - awaitsSinceMs) >= Backlogs.PATIENCE_MS)) {
+                || (awaitsSinceMs != NEVER && Math.abs(nowMs - awaitsSinceMs) >= Backlogs.TASK_WAIT_TIMEOUT_MS)) {
             return Backlogs.NONE;
         }
         boolean awaits = needsOffsets()

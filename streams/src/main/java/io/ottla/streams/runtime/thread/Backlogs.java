@@ -13,7 +13,7 @@ final class Backlogs {
     static final long NONE = Long.MAX_VALUE;
 
     /** For so long others wait for a task that starts, that gets no records despite its lag, that has moved, or whose thread is stuck. */
-    static final long PATIENCE_MS = 5000;
+    static final long TASK_WAIT_TIMEOUT_MS = 5000;
 
     private record Report(long time, long atMs) {}
 
@@ -43,7 +43,7 @@ final class Backlogs {
                 .filter(report ->
                         feeders.subtopologies().contains(report.getKey().subtopology())
                                 && !own.contains(report.getKey())
-                                && Math.abs(nowMs - report.getValue().atMs()) < PATIENCE_MS)
+                                && Math.abs(nowMs - report.getValue().atMs()) < TASK_WAIT_TIMEOUT_MS)
                 .mapToLong(report -> report.getValue().time());
     }
 }

@@ -116,7 +116,7 @@ final class Pace {
             return turn.tasks().getFirst().process(deadlineMs, room, Backlogs.NONE);
         }
         Set<TaskId> own = turn.tasks().stream().map(ActiveTask::taskId).collect(Collectors.toSet());
-        boolean othersJoin = Math.abs(nowMs - assignedMs) < Backlogs.PATIENCE_MS
+        boolean othersJoin = Math.abs(nowMs - assignedMs) < Backlogs.TASK_WAIT_TIMEOUT_MS
                 && !backlogs.joining().isEmpty();
         OptionalLong beside = othersJoin
                 ? OptionalLong.of(-1)

@@ -89,7 +89,7 @@ public class TestRecord<K, V> {
         return time;
     }
 
-    /** The same as {@link #equals}, because a test record has no partition. */
+    /** Equivalent to {@link #equals}, because a test record has no partition. */
     public boolean equalsIgnorePartition(TestRecord<? extends K, ? super V> other) {
         return equals(other);
     }

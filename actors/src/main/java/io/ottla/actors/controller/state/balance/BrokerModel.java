@@ -12,7 +12,7 @@ final class BrokerModel {
     final int index;
 
     /**
-     * The same number for all brokers of a rack. A broker without a rack gets that of the largest rack, or its own if no broker has a rack.
+     * The number of the broker's rack. A broker without a rack gets that of the largest rack, or its own if no broker has a rack.
      */
     final int rack;
 

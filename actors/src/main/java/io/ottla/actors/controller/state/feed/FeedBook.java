@@ -14,7 +14,7 @@ import java.util.UUID;
  */
 public final class FeedBook {
     /** Events count as lost, and are resent, when a broker that is behind has made no progress for this long. */
-    static final long PATIENCE_MS = 1_000;
+    static final long RESEND_TIMEOUT_MS = 1_000;
 
     /** The shortest time between two resends to a broker that reports a gap itself. */
     static final long RESEND_MS = 200;
@@ -46,7 +46,7 @@ public final class FeedBook {
         }
         if (has > before.has()) {
             positions.put(broker, new Position(incarnation, committed, has, nowMs, before.resentMs()));
-        } else if (has < committed && nowMs - before.progressMs() >= PATIENCE_MS) {
+        } else if (has < committed && nowMs - before.progressMs() >= RESEND_TIMEOUT_MS) {
             positions.put(broker, new Position(incarnation, committed, has, nowMs, nowMs));
             return OptionalLong.of(has);
         }

@@ -29,7 +29,7 @@ export const missed = ({
     records(incomparable, 'had a field that cannot be compared. Beside a time, a number must be epoch milliseconds.'),
   ].filter(Boolean);
 
-/** The same, and why the text of its matches may be wrong. */
+/** Why a search may have missed records, and why the text of its matches may be wrong, as sentences. */
 export const missedOrMisread = (doubts) =>
   [
     ...missed(doubts),

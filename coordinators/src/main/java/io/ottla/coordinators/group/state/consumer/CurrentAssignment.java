@@ -30,7 +30,7 @@ public record CurrentAssignment(
         return new CurrentAssignment(LEFT, memberEpoch, state, assigned, OwnedPartitions.NONE);
     }
 
-    /** The same in the hands of a new incarnation, which has yet to learn of it. */
+    /** This assignment as the member's new incarnation inherits it. That incarnation has yet to learn of it. */
     public CurrentAssignment inherited() {
         return new CurrentAssignment(0, 0, MemberState.STABLE, assigned, OwnedPartitions.NONE);
     }

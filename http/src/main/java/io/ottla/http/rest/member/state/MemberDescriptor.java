@@ -21,17 +21,17 @@ public record MemberDescriptor(
         this(id, owner, epoch, settings, interest, ANONYMOUS);
     }
 
-    /** The same in the next epoch, reading with other groups of its user. */
+    /** A copy of this descriptor in the next epoch, for a member that reads with other groups of its user. */
     public MemberDescriptor readingAs(String caller) {
         return new MemberDescriptor(id, owner, epoch + 1, settings, interest, caller);
     }
 
-    /** The same, wanting to read something else. */
+    /** A copy of this descriptor for a member that wants to read something else. */
     public MemberDescriptor wanting(Interest other) {
         return new MemberDescriptor(id, owner, epoch, settings, other, creator);
     }
 
-    /** The same in the hands of another node. */
+    /** A copy of this descriptor in the next epoch, with another node as its owner. */
     public MemberDescriptor takenOverBy(int newOwner) {
         return new MemberDescriptor(id, newOwner, epoch + 1, settings, interest, creator);
     }

@@ -33,8 +33,8 @@ final class CatchUpReader implements Runnable {
     /** So much of what was read last goes to the tail reader with a feed. */
     private static final long HANDED_BYTES = 1 << 20;
 
-    private static final long PATIENCE_MILLIS = 1_000;
-    private static final long PATIENCE_WHEN_CROWDED_MILLIS = 10;
+    private static final long FULL_FEED_TIMEOUT_MS = 1_000;
+    private static final long CROWDED_FEED_TIMEOUT_MS = 10;
 
     private final ReaderPool pool;
     private final Map<IsolationLevel, RecordReader> readers = new EnumMap<>(IsolationLevel.class);
@@ -190,7 +190,7 @@ final class CatchUpReader implements Runnable {
         feed.fetchedLate(cursor);
         while (!feed.offer(cursor, run)) {
             feed.wake();
-            if (!feed.awaitRoom(pool.isCrowded() ? PATIENCE_WHEN_CROWDED_MILLIS : PATIENCE_MILLIS)) {
+            if (!feed.awaitRoom(pool.isCrowded() ? CROWDED_FEED_TIMEOUT_MS : FULL_FEED_TIMEOUT_MS)) {
                 return false;
             }
         }
