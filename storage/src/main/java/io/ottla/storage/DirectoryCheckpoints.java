@@ -4,11 +4,13 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskErrors;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
@@ -39,7 +41,10 @@ public final class DirectoryCheckpoints {
 
     private boolean startsUnwritten;
 
-    private record Raised(LogState log, long offset) {}
+    /** What the checkpoints hold of one log. */
+    public record Offsets(TopicPartition partition, long recoveryPoint, long logStart, long highWatermark) {}
+
+    private record Raised(TopicPartition partition, Supplier<OptionalLong> start) {}
 
     private DirectoryCheckpoints(Disk disk, Path directory) throws IOException {
         recoveryPointFile = new OffsetCheckpointFile(disk, directory, RECOVERY_POINTS);
@@ -56,28 +61,32 @@ public final class DirectoryCheckpoints {
         return new DirectoryCheckpoints(disk, directory);
     }
 
-    /** Updates the offsets of these logs, and writes the checkpoint files. Other logs keep their last known offsets. */
-    public synchronized void write(Collection<PartitionLog> logs) throws IOException {
-        for (PartitionLog log : logs) {
-            LogView view = log.view();
+    /**
+     * Updates the offsets of some logs, and writes the checkpoint files. Other logs keep their last known offsets.
+     *
+     * @param current is asked under the lock, so that it cannot undo the lowering for a truncation
+     */
+    public synchronized void write(Supplier<List<Offsets>> current) throws IOException {
+        for (Offsets log : current.get()) {
             recoveryPoints.put(log.partition(), log.recoveryPoint());
-            logStarts.put(log.partition(), view.localStartOffset());
-            highWatermarks.put(log.partition(), view.highWatermark());
+            logStarts.put(log.partition(), log.logStart());
+            highWatermarks.put(log.partition(), log.highWatermark());
         }
         writeFiles();
     }
 
     /**
-     * Checkpoints a higher log start offset, unless the log has left the directory or was truncated below it meanwhile. Concurrent callers
-     * share one write.
+     * Checkpoints a higher log start offset. Concurrent callers share one write.
+     *
+     * @param start is asked under the lock; empty if the log has left the directory
      */
-    void raiseLogStart(LogState log, long offset) throws IOException {
-        raised.add(new Raised(log, offset));
+    public void raiseLogStart(TopicPartition partition, Supplier<OptionalLong> start) throws IOException {
+        raised.add(new Raised(partition, start));
         synchronized (this) {
             for (Raised next = raised.poll(); next != null; next = raised.poll()) {
-                LogView view = next.log().view();
-                if (!view.segment(view.segmentCount() - 1).segment().log().isGone()) {
-                    logStarts.merge(next.log().partition, Math.min(next.offset(), view.localStartOffset()), Math::max);
+                OptionalLong offset = next.start().get();
+                if (offset.isPresent()) {
+                    logStarts.merge(next.partition(), offset.getAsLong(), Math::max);
                     startsUnwritten = true;
                 }
             }

@@ -4,7 +4,7 @@ package io.ottla.storage;
  * How far the flush of a durable log reaches. It takes in the records that are appended until its fsync begins, so that a producer's
  * batches in flight share that fsync. Made on the log's thread, and extended on the thread that forces.
  */
-final class FlushReach {
+final class FlushReach implements Reach {
     private final LogState log;
     private final Segment active;
     private final long truncations;
@@ -25,7 +25,8 @@ final class FlushReach {
 
     /** Moves on to the log's present end, unless those records need more than an fsync of the same segment. */
     @SuppressWarnings("ReferenceEquality") // a repaired segment is another file with the same offset
-    void extend() {
+    @Override
+    public void extend() {
         // The view comes first: a change of the folder is counted before the view that depends on it is published.
         LogView now = log.view();
         SegmentView last = now.segment(now.segmentCount() - 1);
@@ -39,7 +40,8 @@ final class FlushReach {
     }
 
     /** Whether several batches were in flight at the log's last flush, so that more are likely to follow at once. */
-    boolean expectsMore() {
+    @Override
+    public boolean expectsMore() {
         return expectsMore;
     }
 
@@ -54,7 +56,8 @@ final class FlushReach {
         return endOffset;
     }
 
-    int activeBytes() {
+    @Override
+    public int activeBytes() {
         return activeBytes;
     }
 }

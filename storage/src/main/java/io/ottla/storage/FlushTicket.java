@@ -201,7 +201,7 @@ public final class FlushTicket {
     private void writeStart() {
         try {
             if (newStart != null) {
-                newStart.log().context.checkpoints().raiseLogStart(newStart.log(), newStart.offset());
+                newStart.log().checkpointStart(newStart.offset());
             }
         } catch (IOException failure) {
             throw new StorageException(directory + ": writing the log's start failed", failure);

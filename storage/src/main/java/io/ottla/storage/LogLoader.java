@@ -68,7 +68,7 @@ final class LogLoader {
                 deleteIfUnreadable(directory.resolve(name));
             }
         }
-        this.notes = new LogNotes(context, directory);
+        this.notes = new LogNotes(context.disk(), directory);
         this.sealed = new SealedSegments(notes, directory);
         this.storedEpochs = epochFile.read();
         this.trust = Trust.of(

@@ -58,8 +58,8 @@ final class LogNotes {
     }
 
     /** Reads the notes of this folder. A part that a power failure has cut short or zeroed counts as missing. */
-    LogNotes(LogContext context, Path directory) throws IOException {
-        this.disk = context.disk();
+    LogNotes(Disk disk, Path directory) throws IOException {
+        this.disk = disk;
         this.directory = directory;
         hasFile = exists(NAME);
         hasOldFiles = TemporaryNames.NOTES.stream().anyMatch(this::exists);

@@ -80,7 +80,14 @@ record LogRecovery(LogContext context, LogOpening opening, long nowMs) {
         }
         if (isUnusable) {
             keep(why, false).exchange(whole.cutTo(first.start()));
-            segments.add(0, Segment.found(context, opening.directory(), segment.baseOffset(), segment.writtenMs()));
+            segments.add(
+                    0,
+                    Segment.found(
+                            context.disk(),
+                            context.handles(),
+                            opening.directory(),
+                            segment.baseOffset(),
+                            segment.writtenMs()));
         } else {
             segment.cutTo(first.start());
             segments.add(0, segment);

@@ -44,7 +44,7 @@ final class LogRetention {
 
     /** Removes the sealed segments that lie wholly below the offset and in tiered storage (safety rule T5), without a delete delay. */
     List<Deletion> trim(long belowOffset) throws IOException {
-        int count = log.segments.floorIndex(Math.min(belowOffset, storedEnd(log.view())));
+        int count = log.segments.floorIndex(Math.min(belowOffset, log.view().storedEnd()));
         if (count > 0) {
             // Only committed records are in the store.
             log.highWatermark =
@@ -52,14 +52,6 @@ final class LogRetention {
             keepProducers(log.segments.get(count).baseOffset());
         }
         return removeFirst(count, 0);
-    }
-
-    /** The offset up to which tiered storage has the log's records; 0 if it has none of them. */
-    static long storedEnd(LogView view) {
-        return view.tiered()
-                .filter(tiered -> tiered.range().hasRecords() && tiered.agrees())
-                .map(tiered -> tiered.range().end())
-                .orElse(0L);
     }
 
     /** Writes a missing snapshot: a recovery before the log was tiered may have left none. A full disk skips it, so the trim goes on. */

@@ -47,7 +47,7 @@ public final class LogSalvage {
         this.directory = folder;
         this.stated = stated;
         this.files = SegmentInventory.list(context, directory);
-        this.notes = new LogNotes(context, directory);
+        this.notes = new LogNotes(context.disk(), directory);
         this.epochs = new LeaderEpochFile(context.disk(), directory).read().orElse(LeaderEpochs.EMPTY);
     }
 

@@ -82,9 +82,9 @@ final class LogState {
         this.view = newView(segments.sealedViews(), segments.active().view());
     }
 
-    /** Loads a log, and brings its checkpoints in line with what was found. */
-    static LogState open(LogContext context, LogOpening opening, LogConfig config, long nowMs) throws IOException {
-        LoadedLog loaded = new LogLoader(context, opening, config, nowMs).load();
+    /** The state of a log that was loaded. Brings its checkpoints in line with what was found. */
+    public static LogState open(LogContext context, LogOpening opening, LogConfig config, LoadedLog loaded, long nowMs)
+            throws IOException {
         LogState log = new LogState(context, opening, config, loaded, nowMs);
         if (!opening.clean() || loaded.forcedTo() < loaded.endOffset()) {
             // What was written before the crash may never have been fsynced.
@@ -107,6 +107,15 @@ final class LogState {
 
     LogView view() {
         return view;
+    }
+
+    /** Checkpoints a higher log start, unless the log has left the directory or was truncated below it meanwhile. Any thread. */
+    void checkpointStart(long offset) throws IOException {
+        context.checkpoints().raiseLogStart(partition, () -> {
+            LogView now = view;
+            boolean isGone = now.segment(now.segmentCount() - 1).segment().log().isGone();
+            return isGone ? OptionalLong.empty() : OptionalLong.of(Math.min(offset, now.localStartOffset()));
+        });
     }
 
     /** Call after a rebuild of the producer state. Ends the transactions whose markers were compacted away, and publishes a view. */

@@ -34,7 +34,7 @@ public final class LogTiering {
     /** Trims the log past the holes whose records the store has, so that they are read from there (safety rule R11). */
     public List<Deletion> trimStoredHoles() {
         LogView view = log.view();
-        long stored = LogRetention.storedEnd(view);
+        long stored = view.storedEnd();
         long end = view.holes().stream()
                 .mapToLong(hole ->
                         hole instanceof Hole.MissingRange ? hole.to() : view.nextOffset(view.floorIndex(hole.from())))

@@ -96,6 +96,13 @@ public final class LogView {
         return tier == null ? Optional.empty() : Optional.of(new TieredView(this, tier));
     }
 
+    /** The offset up to which tiered storage has the log's records; 0 if it has none of them. */
+    public long storedEnd() {
+        return tiered().filter(tiered -> tiered.range().hasRecords() && tiered.agrees())
+                .map(tiered -> tiered.range().end())
+                .orElse(0L);
+    }
+
     /** All records below this offset are committed. */
     public long highWatermark() {
         return highWatermark;
@@ -154,7 +161,7 @@ public final class LogView {
 
     /** The bytes of the sealed segments that tiered storage has too. */
     public long storedBytes() {
-        long storedEnd = LogRetention.storedEnd(this);
+        long storedEnd = storedEnd();
         long bytes = 0;
         for (int i = 0; i < sealed.length && segment(i + 1).baseOffset() <= storedEnd; i++) {
             bytes += sealed[i].size();

@@ -38,7 +38,7 @@ final class LogWriteAhead {
     boolean stamp(Segment active) throws IOException {
         if (stamp == null && context.writeAhead().takesEntries()) {
             try {
-                stamp = SegmentStamp.create(context, directory, active);
+                stamp = SegmentStamp.create(context.disk(), directory, active);
                 durableBytes = UNKNOWN;
                 hasStamped = true;
             } catch (IOException failure) {

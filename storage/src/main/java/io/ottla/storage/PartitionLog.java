@@ -54,7 +54,10 @@ public final class PartitionLog implements AutoCloseable {
 
     public static PartitionLog open(LogContext context, LogOpening opening, LogConfig config, long nowMs) {
         try {
-            return new PartitionLog(opening.topicId(), LogState.open(context, opening, config, nowMs));
+            return new PartitionLog(
+                    opening.topicId(),
+                    LogState.open(
+                            context, opening, config, new LogLoader(context, opening, config, nowMs).load(), nowMs));
         } catch (IOException failure) {
             throw new StorageException(opening.directory() + ": the log cannot be opened", failure);
         }

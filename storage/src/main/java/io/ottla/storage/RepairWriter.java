@@ -86,7 +86,10 @@ final class RepairWriter {
                 rename(base, kind, suffix);
             }
         } finally {
-            log.segments.replace(index, 1, Segment.found(log.context, log.directory, base, segment.writtenMs()));
+            log.segments.replace(
+                    index,
+                    1,
+                    Segment.found(log.context.disk(), log.context.handles(), log.directory, base, segment.writtenMs()));
             log.publish();
         }
         log.sealed.note(log.segments);
@@ -154,8 +157,12 @@ final class RepairWriter {
             SegmentFiles.force(disk, log.directory, log.segments.get(before).baseOffset(), "");
         }
         rename(base, refill.suffix());
-        Segment filled =
-                Segment.found(log.context, log.directory, base, refill.segment().writtenMs());
+        Segment filled = Segment.found(
+                log.context.disk(),
+                log.context.handles(),
+                log.directory,
+                base,
+                refill.segment().writtenMs());
         if (replacesEmpty) {
             log.segments.get(before).markGone();
         }

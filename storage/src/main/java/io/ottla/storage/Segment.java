@@ -77,16 +77,17 @@ final class Segment {
     }
 
     /** Loads the segment with this base offset from the files in the directory. */
-    static Segment found(LogContext context, Path directory, long baseOffset, long writtenMs) throws IOException {
+    static Segment found(Disk disk, FileHandles handles, Path directory, long baseOffset, long writtenMs)
+            throws IOException {
         Map<String, Long> bytes = new HashMap<>();
-        for (DirectoryEntry entry : context.disk().list(directory)) {
+        for (DirectoryEntry entry : disk.list(directory)) {
             for (String kind : SegmentFiles.OF_COMPACTION) {
                 if (SegmentFiles.offset(entry.name(), kind).orElse(-1) == baseOffset) {
                     bytes.put(kind, entry.bytes());
                 }
             }
         }
-        return new Segment(context.handles(), directory, baseOffset, "", bytes, writtenMs);
+        return new Segment(handles, directory, baseOffset, "", bytes, writtenMs);
     }
 
     static Segment create(FileHandles handles, Path directory, long baseOffset, long nowMs) throws IOException {

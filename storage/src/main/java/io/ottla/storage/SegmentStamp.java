@@ -54,8 +54,8 @@ final class SegmentStamp {
         }
     }
 
-    private SegmentStamp(LogContext context, Path folder, Segment segment) {
-        this.disk = context.disk();
+    private SegmentStamp(Disk disk, Path folder, Segment segment) {
+        this.disk = disk;
         this.folder = folder;
         this.baseOffset = segment.baseOffset();
         this.segment = segment.log();
@@ -63,8 +63,8 @@ final class SegmentStamp {
     }
 
     /** Creates the stamp's file, which survives a power failure once its folder is fsynced. */
-    static SegmentStamp create(LogContext context, Path folder, Segment segment) throws IOException {
-        SegmentStamp stamp = new SegmentStamp(context, folder, segment);
+    static SegmentStamp create(Disk disk, Path folder, Segment segment) throws IOException {
+        SegmentStamp stamp = new SegmentStamp(disk, folder, segment);
         stamp.disk.open(stamp.file, Disk.Mode.CREATE).close();
         return stamp;
     }

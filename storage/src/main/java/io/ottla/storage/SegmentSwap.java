@@ -56,7 +56,12 @@ final class SegmentSwap {
         log.segments.replace(
                 index,
                 replaced.size(),
-                Segment.found(log.context, log.directory, compacted.baseOffset(), compacted.writtenMs()));
+                Segment.found(
+                        log.context.disk(),
+                        log.context.handles(),
+                        log.directory,
+                        compacted.baseOffset(),
+                        compacted.writtenMs()));
         log.flush.namesChanged();
         log.publish();
         return Optional.of(new Deletion(

@@ -83,10 +83,10 @@ public final class WriteAheadLog implements Closeable {
     final class Entry {
         private final SegmentStamp stamp;
         private final int position;
-        private final FlushReach reach;
+        private final Reach reach;
         private volatile Outcome outcome = Outcome.WAITING;
 
-        private Entry(SegmentStamp stamp, int position, FlushReach reach) {
+        private Entry(SegmentStamp stamp, int position, Reach reach) {
             this.stamp = stamp;
             this.position = position;
             this.reach = reach;
@@ -125,7 +125,7 @@ public final class WriteAheadLog implements Closeable {
     }
 
     /** Queues a segment's bytes from this position on for the next round. The bytes before it must already be durable. */
-    Entry add(SegmentStamp stamp, int position, FlushReach reach) {
+    Entry add(SegmentStamp stamp, int position, Reach reach) {
         Entry entry = new Entry(stamp, position, reach);
         waiting.add(entry);
         return entry;

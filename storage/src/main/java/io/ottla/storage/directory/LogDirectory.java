@@ -5,6 +5,7 @@ import io.ottla.storage.DirectoryCheckpoints;
 import io.ottla.storage.LogContext;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.LogOpening;
+import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionFolder;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.PartitionMetadataFile;
@@ -420,7 +421,8 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     private void writeCheckpoints() throws IOException {
-        checkpoints.write(logs.values());
+        checkpoints.write(
+                () -> logs.values().stream().map(LogDirectory::offsets).toList());
     }
 
     private Path create(TopicPartition partition, Uuid topicId, long nowMs) {
@@ -439,6 +441,12 @@ public final class LogDirectory implements AutoCloseable {
                     path.resolve(PartitionFolder.name(partition)) + ": the partition's folder cannot be created",
                     failure);
         }
+    }
+
+    private static DirectoryCheckpoints.Offsets offsets(PartitionLog log) {
+        LogView view = log.view();
+        return new DirectoryCheckpoints.Offsets(
+                log.partition(), log.recoveryPoint(), view.localStartOffset(), view.highWatermark());
     }
 
     /** Call before a partition gets a new folder here. No power failure then brings back an earlier one, or its checkpoints. */
