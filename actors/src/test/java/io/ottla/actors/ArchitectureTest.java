@@ -16,6 +16,13 @@ import java.util.stream.Stream;
 @AnalyzeClasses(packages = "io.ottla.actors", importOptions = ImportOption.DoNotIncludeTests.class)
 public class ArchitectureTest {
     @ArchTest
+    static final ArchRule onlyStorageReachesTheInsideOfALog = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(
+                    "io[.]ottla[.]storage[.](LogState|LogFlush|LogWriter|LogTruncation|LogRetention|LogNotes|SealedSegments|loading[.].*|segment[.](Segment|SegmentList|SegmentView))");
+
+    @ArchTest
     static final ArchRule ACTORS_KNOW_STORAGE_AND_NOTHING_ABOVE = noClasses()
             .should()
             .dependOnClassesThat()

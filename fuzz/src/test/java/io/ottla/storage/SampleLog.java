@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.dump.LogDump;
+import io.ottla.storage.partition.PartitionLog;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.ByteBuffer;

@@ -19,9 +19,8 @@ class PackageSizesTest {
 
     /** The packages that may be larger, each with its reason. */
     private static final Map<String, String> EXCEPTIONS = Map.of(
-            "io.ottla.storage", "the log and its segments share private state",
             "io.ottla.streams.store",
-                    "the layers of a store share private state, which a library must not make public");
+            "the layers of a store share private state, which a library must not make public");
 
     @Test
     void onlyTheExceptionsAndKafkasApiAreLarge() throws IOException {

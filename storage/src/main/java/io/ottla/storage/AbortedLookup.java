@@ -1,6 +1,8 @@
 package io.ottla.storage;
 
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.segment.Hole;
+import io.ottla.storage.segment.SegmentGoneException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

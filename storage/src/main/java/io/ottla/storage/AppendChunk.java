@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.epoch.LeaderEpochs;
 import io.ottla.storage.producer.ProducerStates;
 import io.ottla.storage.producer.SequencedBatch;
 import io.ottla.storage.producer.TransactionMarker;
@@ -13,7 +14,7 @@ import java.util.Optional;
  * Batches that are written together, with the producer state that they change. A control batch is a chunk of its own, so that the transaction
  * it ends is known before the write.
  */
-final class AppendChunk {
+public final class AppendChunk {
     private final ByteBuffer bytes;
     private final List<SequencedBatch> sequenced = new ArrayList<>(1);
     private final Optional<TransactionMarker> marker;
@@ -44,7 +45,7 @@ final class AppendChunk {
     }
 
     /** Takes the first chunk from a buffer that is positioned at a batch, and advances the position past the chunk. */
-    static AppendChunk takeFrom(ByteBuffer batches) {
+    public static AppendChunk takeFrom(ByteBuffer batches) {
         int start = batches.position();
         int end = start + BatchHeader.sizeInBytes(batches, start);
         if (!BatchHeader.isControl(batches, start)) {
@@ -62,33 +63,33 @@ final class AppendChunk {
         return new AppendChunk(bytes);
     }
 
-    ByteBuffer bytes() {
+    public ByteBuffer bytes() {
         return bytes;
     }
 
     /** The data batches that have a producer id. */
-    List<SequencedBatch> sequenced() {
+    public List<SequencedBatch> sequenced() {
         return sequenced;
     }
 
     /** The transaction marker, if this chunk is one. */
-    Optional<TransactionMarker> marker() {
+    public Optional<TransactionMarker> marker() {
         return marker;
     }
 
-    long baseOffset() {
+    public long baseOffset() {
         return baseOffset;
     }
 
-    long lastOffset() {
+    public long lastOffset() {
         return lastOffset;
     }
 
-    long maxTimestamp() {
+    public long maxTimestamp() {
         return maxTimestamp;
     }
 
-    int records() {
+    public int records() {
         return records;
     }
 

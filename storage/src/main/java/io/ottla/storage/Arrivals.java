@@ -89,7 +89,7 @@ public record Arrivals(List<Mark> marks) {
      *
      * @param timestampMs the batch's largest timestamp; negative if it has none
      */
-    Arrivals taking(long offset, long timestampMs, long retentionMs, long nowMs) {
+    public Arrivals taking(long offset, long timestampMs, long retentionMs, long nowMs) {
         long stepMs = retentionMs < 0
                 ? LONGEST_STEP_MS
                 : Math.min(LONGEST_STEP_MS, Math.max(LEAST_STEP_MS, retentionMs / STEPS_IN_A_RETENTION));

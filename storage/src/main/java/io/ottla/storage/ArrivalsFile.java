@@ -4,6 +4,7 @@ import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.ReadFailedException;
+import io.ottla.storage.segment.SegmentList;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * end 2771840183        the checksum of the lines before
  * </pre>
  */
-final class ArrivalsFile {
+public final class ArrivalsFile {
     static final String NAME = "arrival-times";
 
     private static final Logger LOG = LoggerFactory.getLogger(ArrivalsFile.class);
@@ -52,12 +53,12 @@ final class ArrivalsFile {
         }
     }
 
-    Arrivals arrivals() {
+    public Arrivals arrivals() {
         return arrivals;
     }
 
     /** Changes the marks in memory. The next {@link #write} stores them. */
-    void change(Arrivals next) {
+    public void change(Arrivals next) {
         unwritten |= !next.equals(arrivals);
         arrivals = next;
     }
@@ -68,7 +69,7 @@ final class ArrivalsFile {
     }
 
     /** Replaces the file if the marks have changed, and leaves its fsync to the log's next flush. */
-    void write(LogFlush flush) throws IOException {
+    public void write(LogFlush flush) throws IOException {
         if (unwritten) {
             AtomicFile.replace(disk, file, text(arrivals.marks()));
             flush.arrivalsChanged();

@@ -1,5 +1,9 @@
 package io.ottla.storage;
 
+import io.ottla.storage.segment.Segment;
+import io.ottla.storage.segment.SegmentView;
+import io.ottla.storage.writeahead.Reach;
+
 /**
  * How far the flush of a durable log reaches. It takes in the records that are appended until its fsync begins, so that a producer's
  * batches in flight share that fsync. Made on the log's thread, and extended on the thread that forces.

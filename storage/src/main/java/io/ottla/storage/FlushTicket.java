@@ -4,6 +4,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.ForceFailedException;
 import io.ottla.storage.disk.OpenFile;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.writeahead.WriteAheadLog;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -16,8 +17,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pending fsync that makes all records below {@link #endOffset} survive a power failure. Made by {@link PartitionLog#prepareFlush} on the
- * log's thread, forced once on any other thread, then handed back to {@link PartitionLog#flushed}.
+ * A pending fsync that makes all records below {@link #endOffset} survive a power failure. Made by {@code PartitionLog.prepareFlush} on the
+ * log's thread, forced once on any other thread, then handed back to {@code PartitionLog.flushed}.
  */
 public final class FlushTicket {
     private final Disk disk;
@@ -62,15 +63,15 @@ public final class FlushTicket {
     }
 
     /** A log start offset that is not checkpointed yet. */
-    record NewStart(LogState log, long offset) {}
+    public record NewStart(LogState log, long offset) {}
 
     /** Makes {@link #force} also checkpoint this log start offset. Call before the ticket leaves the log's thread. */
-    void include(NewStart start) {
+    public void include(NewStart start) {
         newStart = start;
     }
 
     /** Makes {@link #force} also cover later records. Call before the ticket leaves the log's thread. */
-    void include(FlushReach later) {
+    public void include(FlushReach later) {
         reach = later;
     }
 
@@ -115,7 +116,7 @@ public final class FlushTicket {
         return part == null ? null : part.entry();
     }
 
-    long truncations() {
+    public long truncations() {
         return truncations;
     }
 

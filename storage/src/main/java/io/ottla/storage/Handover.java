@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.epoch.EpochStart;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.List;

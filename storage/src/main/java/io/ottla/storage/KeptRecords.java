@@ -4,6 +4,11 @@ import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.segment.BatchCursor;
+import io.ottla.storage.segment.PartitionFolder;
+import io.ottla.storage.segment.Segment;
+import io.ottla.storage.segment.SegmentFiles;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Moves records that leave a log into a stray log, because they may have been acknowledged (safety rule R12). */
-final class KeptRecords {
+public final class KeptRecords {
     private static final Logger LOG = LoggerFactory.getLogger(KeptRecords.class);
 
     private final Disk disk;
@@ -28,14 +33,14 @@ final class KeptRecords {
      *
      * @param why which records leave the log, and why
      */
-    KeptRecords(LogContext context, TopicPartition partition, Path directory, String why, long nowMs)
+    public KeptRecords(LogContext context, TopicPartition partition, Path directory, String why, long nowMs)
             throws IOException {
         this(context, directory, why, PartitionFolder.strayName(partition, Instant.ofEpochMilli(nowMs)));
     }
 
     /** Creates the folder for committed records that no other replica may have. The node warns as long as the folder exists. */
-    static KeptRecords ofCutTail(LogContext context, TopicPartition partition, Path directory, String why, long nowMs)
-            throws IOException {
+    public static KeptRecords ofCutTail(
+            LogContext context, TopicPartition partition, Path directory, String why, long nowMs) throws IOException {
         String name = PartitionFolder.cutTailName(partition, Instant.ofEpochMilli(nowMs));
         KeptRecords kept = new KeptRecords(context, directory, why, name);
         context.cutTails().add(kept.folder);
@@ -52,12 +57,12 @@ final class KeptRecords {
     }
 
     /** Copies the tail of a segment that stays in the log. Call before any move, because a failure deletes the stray folder. */
-    void copy(SegmentView segment, int position, long firstOffset) throws IOException {
+    public void copy(SegmentView segment, int position, long firstOffset) throws IOException {
         copy(segment, position, SegmentFiles.path(folder, firstOffset, SegmentFiles.LOG));
     }
 
     /** Moves a segment file with an unreadable or untrusted tail here, and warns. A copy of the readable bytes replaces the file. */
-    void exchange(SegmentView readable) throws IOException {
+    public void exchange(SegmentView readable) throws IOException {
         Path file = readable.segment().log().path();
         Path start = file.resolveSibling(file.getFileName() + AtomicFile.TEMPORARY);
         copy(readable, 0, start);
@@ -78,7 +83,7 @@ final class KeptRecords {
     }
 
     /** Writes the segment's bytes from this position on into a new file, and fsyncs it. A failure removes the file. */
-    static void copy(Disk disk, SegmentView segment, int position, Path copy) throws IOException {
+    public static void copy(Disk disk, SegmentView segment, int position, Path copy) throws IOException {
         OpenFile source = segment.acquire();
         try (FileChannel target = disk.open(copy, Disk.Mode.CREATE)) {
             ByteBuffer window = ByteBuffer.allocate(BatchCursor.SCAN_WINDOW);
@@ -97,7 +102,7 @@ final class KeptRecords {
     }
 
     /** Logs a warning, and moves the log files of these segments into the stray log, the newest first. */
-    void move(List<Segment> segments) throws IOException {
+    public void move(List<Segment> segments) throws IOException {
         LOG.warn(
                 "{}: {}. They are kept in {} until ottla.unclaimed.logs.retention.ms has passed. {}",
                 directory,

@@ -1,15 +1,17 @@
 package io.ottla.storage;
 
+import io.ottla.storage.epoch.LeaderEpochs;
 import io.ottla.storage.producer.ProducerStates;
+import io.ottla.storage.segment.SegmentList;
 
 /**
- * A log as {@link LogLoader} has read it from its folder.
+ * A log as {@code LogLoader} has read it from its folder.
  *
  * @param sealed its holes and gaps
  * @param areEpochsStored whether the leader epoch checkpoint matches {@code epochs}
  * @param forcedTo recovery rebuilt files from this offset on, so they no longer count as flushed; {@code Long.MAX_VALUE} if none
  */
-record LoadedLog(
+public record LoadedLog(
         SegmentList segments,
         LogNotes notes,
         SealedSegments sealed,

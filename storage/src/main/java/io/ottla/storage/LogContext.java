@@ -1,12 +1,16 @@
 package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchValidator;
+import io.ottla.storage.checkpoint.DirectoryCheckpoints;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskReserve;
 import io.ottla.storage.disk.FileHandles;
 import io.ottla.storage.disk.Fsyncs;
 import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.disk.WatchedDisk;
+import io.ottla.storage.writeahead.WriteAheadLog;
+import io.ottla.storage.writeahead.WriteAheadReplay;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;

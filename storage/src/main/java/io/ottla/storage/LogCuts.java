@@ -1,6 +1,8 @@
 package io.ottla.storage;
 
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.segment.Hole;
+import io.ottla.storage.segment.Segment;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,7 @@ public final class LogCuts {
 
     private final LogState log;
 
-    LogCuts(LogState log) {
+    public LogCuts(LogState log) {
         this.log = log;
     }
 
@@ -134,7 +136,7 @@ public final class LogCuts {
     }
 
     /** The offset at which {@link #cutDamage} truncates; empty for a log without holes. */
-    static Optional<Long> copiedFrom(LogView view, LogConfig config) {
+    public static Optional<Long> copiedFrom(LogView view, LogConfig config) {
         // A damaged file is moved aside as a whole, so that none of it has to be read.
         return view.holes().stream()
                 .findFirst()

@@ -3,6 +3,10 @@ package io.ottla.storage;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.ForceFailedException;
 import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.segment.PartitionMetadataFile;
+import io.ottla.storage.segment.Segment;
+import io.ottla.storage.segment.SegmentFiles;
+import io.ottla.storage.segment.SegmentList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks which part of a log is durable and which still needs an fsync. Owned by the log's single writer;
  * {@link #flushedOffset} is for any thread.
  */
-final class LogFlush {
+public final class LogFlush {
     private final LogContext context;
     private final Path directory;
     private final Path epochFile;
@@ -65,7 +69,7 @@ final class LogFlush {
     }
 
     /** All records below this offset are on disk, in their segments or in the write-ahead log. */
-    long flushedOffset() {
+    public long flushedOffset() {
         return flushedOffset;
     }
 
@@ -73,13 +77,13 @@ final class LogFlush {
      * The offset at which recovery must begin. It lies in the first segment whose indexes are not fsynced, even if all its records are.
      * Recovery rebuilds the indexes from that segment on, and trusts the earlier ones.
      */
-    long recoveryPoint() {
+    public long recoveryPoint() {
         long flushed = flushedOffset;
         return flushed <= unforcedBase ? flushed : Math.max(unforcedBase, flushed - 1);
     }
 
     /** Whether anything was written since the log was opened, or by the recovery that opened it. */
-    boolean isWritten() {
+    public boolean isWritten() {
         return written;
     }
 
@@ -89,7 +93,7 @@ final class LogFlush {
     }
 
     /** Counts an append of a producer, who waits for its flush. */
-    void produced() {
+    public void produced() {
         hadSeveralInFlight |= isUnderWay();
     }
 
@@ -99,23 +103,23 @@ final class LogFlush {
     }
 
     /** Makes the next flush fsync the folder, because files were created, renamed or deleted. */
-    void namesChanged() {
+    public void namesChanged() {
         folderChanges.incrementAndGet();
         namesUnforced = true;
         written = true;
     }
 
     /** Records that a durable log's start offset has moved up from this offset in memory only. The next flush checkpoints it. */
-    void startMovesFrom(long offset) {
+    public void startMovesFrom(long offset) {
         forcedStart = Math.min(forcedStart, offset);
     }
 
     /** The log start offset that a power failure would restore; {@code Long.MAX_VALUE} if no newer one waits for a flush. */
-    long forcedStart() {
+    public long forcedStart() {
         return forcedStart;
     }
 
-    boolean isStartUnforced() {
+    public boolean isStartUnforced() {
         return forcedStart != Long.MAX_VALUE;
     }
 
@@ -142,11 +146,11 @@ final class LogFlush {
         written = true;
     }
 
-    UnforcedCut cut() {
+    public UnforcedCut cut() {
         return cut;
     }
 
-    LogWriteAhead writeAhead() {
+    public LogWriteAhead writeAhead() {
         return writeAhead;
     }
 
@@ -177,14 +181,14 @@ final class LogFlush {
         return segments.floorIndex(Math.min(flushedOffset, unforcedBase));
     }
 
-    boolean isDue(SegmentList segments, long endOffset, LogConfig config, long nowMs) {
+    public boolean isDue(SegmentList segments, long endOffset, LogConfig config, long nowMs) {
         // If the clock was set back, flushes must not wait until it has caught up.
         lastFlushMs = Math.min(lastFlushMs, nowMs);
         return isFullFlushDue(endOffset, config, nowMs)
                 || segments.active().baseOffset() > Math.min(flushedOffset, unforcedBase);
     }
 
-    boolean isFullFlushDue(long endOffset, LogConfig config, long nowMs) {
+    public boolean isFullFlushDue(long endOffset, LogConfig config, long nowMs) {
         long unflushed = endOffset - flushedOffset;
         return cut.isPending()
                 || isStartUnforced()
@@ -195,18 +199,18 @@ final class LogFlush {
     }
 
     /** Prepares a flush of the sealed segments only, because the file system can block appends to a file during its write-back. */
-    FlushTicket prepareSealed(SegmentList segments, long truncations, long nowMs) {
+    public FlushTicket prepareSealed(SegmentList segments, long truncations, long nowMs) {
         writeBehind.flushStarted(segments.active().size(), nowMs);
         int sealed = segments.size() - 1;
         return prepare(segments, segments.active().baseOffset(), truncations, sealed, sealed, null);
     }
 
-    FlushTicket prepare(SegmentList segments, long endOffset, long truncations, long nowMs) {
+    public FlushTicket prepare(SegmentList segments, long endOffset, long truncations, long nowMs) {
         return prepareAll(segments, endOffset, truncations, nowMs, null);
     }
 
     /** Prepares a flush of all records. It uses the write-ahead log if only a small tail of the active segment is unflushed. */
-    FlushTicket prepareAwaited(LogState log, long nowMs) throws IOException {
+    public FlushTicket prepareAwaited(LogState log, long nowMs) throws IOException {
         Segment active = log.segments.active();
         namesUnforced |= writeAhead.stamp(active);
         boolean onlyRecords = !isFolderUnforced() && !isStartUnforced() && !isUnderWay();
@@ -239,12 +243,12 @@ final class LogFlush {
     }
 
     /** Prepares a flush that includes the active segment's indexes, because a start after a clean shutdown trusts them. */
-    FlushTicket prepareClosing(SegmentList segments, long endOffset, long truncations) {
+    public FlushTicket prepareClosing(SegmentList segments, long endOffset, long truncations) {
         return prepare(segments, endOffset, truncations, segments.size(), segments.size(), null);
     }
 
     /** Call on close. Waits for running flushes and throws if one failed. Cancels the others, and marks their files as unflushed. */
-    void awaitHandedOut() {
+    public void awaitHandedOut() {
         for (FlushTicket ticket : handedOut) {
             if (!ticket.awaitOrVoid()) {
                 epochsUnforced = true;
@@ -256,7 +260,7 @@ final class LogFlush {
     }
 
     /** Records a completed flush. The ticket must have been prepared after the last truncation. */
-    void flushed(FlushTicket ticket) throws IOException {
+    public void flushed(FlushTicket ticket) throws IOException {
         flushedOffset = Math.max(flushedOffset, ticket.endOffset());
         unforcedBase = Math.max(unforcedBase, ticket.indexedTo());
         writeAhead.flushed(ticket);

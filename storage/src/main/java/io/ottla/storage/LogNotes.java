@@ -7,6 +7,7 @@ import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.earlier.TemporaryNames;
+import io.ottla.storage.segment.SegmentNotes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
@@ -34,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * An earlier release may have left a file for each part, under {@link TemporaryNames}. Such a file overrides that part until the next write,
  * which deletes it. The log's single writer makes all changes.
  */
-final class LogNotes {
-    static final String NAME = "log-notes";
+public final class LogNotes {
+    public static final String NAME = "log-notes";
 
     private static final String VERSION = "version 1\n";
     private static final String COPIED = "copied ";
@@ -58,7 +59,7 @@ final class LogNotes {
     }
 
     /** Reads the notes of this folder. A part that a power failure has cut short or zeroed counts as missing. */
-    LogNotes(Disk disk, Path directory) throws IOException {
+    public LogNotes(Disk disk, Path directory) throws IOException {
         this.disk = disk;
         this.directory = directory;
         hasFile = exists(NAME);
@@ -75,11 +76,11 @@ final class LogNotes {
     }
 
     /** The segment notes; empty for a log from Kafka or an older version, and for one that has never had a second segment. */
-    Optional<SegmentNotes> segments() {
+    public Optional<SegmentNotes> segments() {
         return Optional.ofNullable(content.segments());
     }
 
-    CopiedGaps gaps() {
+    public CopiedGaps gaps() {
         return content.gaps();
     }
 
@@ -97,7 +98,7 @@ final class LogNotes {
     }
 
     /** Stores the segment notes and fsyncs the folder, so that a power failure cannot restore the old ones. */
-    void setSegmentsDurably(SegmentNotes segments) throws IOException {
+    public void setSegmentsDurably(SegmentNotes segments) throws IOException {
         setSegments(segments);
         disk.syncDirectory(directory);
     }

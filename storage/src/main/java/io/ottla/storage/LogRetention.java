@@ -1,5 +1,8 @@
 package io.ottla.storage;
 
+import io.ottla.storage.segment.Deletion;
+import io.ottla.storage.segment.Segment;
+import io.ottla.storage.segment.SegmentDeletion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,19 +10,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes segments beyond retention out of a log. Used by the log's single writer. */
-final class LogRetention {
+public final class LogRetention {
     private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
 
     private final LogState log;
     private final LogWriter writer;
 
-    LogRetention(LogState log, LogWriter writer) {
+    public LogRetention(LogState log, LogWriter writer) {
         this.log = log;
         this.writer = writer;
     }
 
     /** Removes the expired segments from the log. Returns the deletion of their files, or an empty list. */
-    List<Deletion> deleteExpired(long nowMs, long keptFrom) throws IOException {
+    public List<Deletion> deleteExpired(long nowMs, long keptFrom) throws IOException {
         int count = expired(nowMs, keptFrom);
         if (count == log.segments.size() && !tryRoll(nowMs)) {
             // Deleting the sealed segments makes room to roll the active one next time.
@@ -38,12 +41,12 @@ final class LogRetention {
     }
 
     /** How many segments have expired, if none from this offset on does by its age. */
-    int expired(long nowMs, long keptFrom) throws IOException {
+    public int expired(long nowMs, long keptFrom) throws IOException {
         return Retention.expired(candidates(), log.config, log.startOffset, log.highWatermark, keptFrom, nowMs);
     }
 
     /** Removes the sealed segments that lie wholly below the offset and in tiered storage (safety rule T5), without a delete delay. */
-    List<Deletion> trim(long belowOffset) throws IOException {
+    public List<Deletion> trim(long belowOffset) throws IOException {
         int count = log.segments.floorIndex(Math.min(belowOffset, log.view().storedEnd()));
         if (count > 0) {
             // Only committed records are in the store.
@@ -88,7 +91,7 @@ final class LogRetention {
     }
 
     /** Returns false if the disk is full. */
-    boolean tryRoll(long nowMs) {
+    public boolean tryRoll(long nowMs) {
         try {
             writer.roll(nowMs);
             return true;

@@ -4,6 +4,8 @@ import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.segment.BatchCursor;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -221,7 +223,7 @@ public final class LogSlice {
     }
 
     /** Returns the range as a slice from tiered storage with these aborted transactions. This slice counts as released. */
-    LogSlice fromTier(List<AbortedTransaction> aborted) {
+    public LogSlice fromTier(List<AbortedTransaction> aborted) {
         markReleased();
         return new LogSlice(file, position, length, segment, null, aborted);
     }

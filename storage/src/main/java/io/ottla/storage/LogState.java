@@ -4,7 +4,11 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.epoch.LeaderEpochFile;
+import io.ottla.storage.epoch.LeaderEpochs;
 import io.ottla.storage.producer.ProducerStates;
+import io.ottla.storage.segment.SegmentList;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -15,32 +19,32 @@ import org.jspecify.annotations.Nullable;
  * The mutable state of a log, and the view that readers see. Changed by the log's single writer only, which publishes a
  * new view after each change; {@link #view} is for any thread.
  */
-final class LogState {
-    final LogContext context;
-    final TopicPartition partition;
-    final Path directory;
-    final ProducerReplay replay;
-    final SegmentList segments;
-    final LogNotes notes;
-    final SealedSegments sealed;
-    final LogFlush flush;
-    final ArrivalsFile arrivals;
-    final Truncations truncations = new Truncations();
-    final ProducerMemory producerMemory;
+public final class LogState {
+    public final LogContext context;
+    public final TopicPartition partition;
+    public final Path directory;
+    public final ProducerReplay replay;
+    public final SegmentList segments;
+    public final LogNotes notes;
+    public final SealedSegments sealed;
+    public final LogFlush flush;
+    public final ArrivalsFile arrivals;
+    public final Truncations truncations = new Truncations();
+    public final ProducerMemory producerMemory;
 
     // Written by the log's single writer, and read by the thread that plans a compaction.
-    volatile LogConfig config;
-    ProducerStates producers;
+    public volatile LogConfig config;
+    public ProducerStates producers;
 
     /** The local start offset. A tiered log may have earlier records in the store. */
-    long startOffset;
+    public long startOffset;
 
-    long highWatermark;
-    long endOffset;
-    long timesDiskWasFull;
+    public long highWatermark;
+    public long endOffset;
+    public long timesDiskWasFull;
 
     /** Whether a truncation has rebuilt the producers without the batches of a hole that is still there. */
-    volatile boolean replayedOverHole;
+    public volatile boolean replayedOverHole;
 
     private final LeaderEpochFile epochFile;
     private LeaderEpochs epochs;
@@ -105,7 +109,7 @@ final class LogState {
         return log;
     }
 
-    LogView view() {
+    public LogView view() {
         return view;
     }
 
@@ -127,7 +131,7 @@ final class LogState {
     }
 
     /** Charges this log's producers to the heap's account. */
-    void producersChanged(long nowMs) {
+    public void producersChanged(long nowMs) {
         producers.setTime(nowMs);
         producerMemory.update(producers);
     }
@@ -138,18 +142,18 @@ final class LogState {
     }
 
     /** Adds the marks of another copy of the log. They are stored before the next record. */
-    void addArrivals(Arrivals theirs) {
+    public void addArrivals(Arrivals theirs) {
         if (!theirs.isEmpty()) {
             arrivals.change(arrivals.arrivals().and(theirs));
         }
     }
 
-    LeaderEpochs epochs() {
+    public LeaderEpochs epochs() {
         return epochs;
     }
 
     /** Changes the epochs in memory. The next {@link #writeEpochs} checkpoints them. */
-    void changeEpochs(LeaderEpochs changed) {
+    public void changeEpochs(LeaderEpochs changed) {
         if (!changed.equals(epochs)) {
             epochs = changed;
             epochsUnwritten = true;
@@ -160,7 +164,7 @@ final class LogState {
      * Moves the local start forward. The epoch checkpoint keeps its older entries, which loading drops: replacing the file
      * would make the next append wait for the disk.
      */
-    void advanceStart(long offset) {
+    public void advanceStart(long offset) {
         startOffset = Math.max(startOffset, offset);
         sealed.forgetHolesBelow(startOffset);
         epochs = epochs.truncateFromStart(logStart());
@@ -168,19 +172,19 @@ final class LogState {
     }
 
     /** Moves the start offset up to the first segment, because the earlier segments are lost. */
-    void startAtFirstSegment() {
+    public void startAtFirstSegment() {
         highWatermark = Math.max(highWatermark, segments.firstOffset());
         advanceStart(segments.firstOffset());
         publish();
     }
 
     /** The first offset that may be read, from the disk or from tiered storage. */
-    long logStart() {
+    public long logStart() {
         return LogView.logStart(startOffset, tier);
     }
 
     /** Sets the range that tiered storage holds; null if the log is not tiered. */
-    void setTier(@Nullable TieredRange range) {
+    public void setTier(@Nullable TieredRange range) {
         tier = range == null ? null : new TieredView.Link(range, config, replay);
         advanceStart(range == null ? startOffset : Math.min(range.start(), highWatermark));
     }
@@ -193,7 +197,7 @@ final class LogState {
     }
 
     /** Makes these epochs current, and writes the checkpoint unless it already has them. */
-    void writeEpochs(LeaderEpochs next) throws IOException {
+    public void writeEpochs(LeaderEpochs next) throws IOException {
         if (epochsUnwritten || !next.equals(epochs)) {
             // A tiered log fsyncs the file, because recovery cannot read the older epochs from local batches.
             epochFile.write(next, config.tier().enabled());
@@ -204,7 +208,7 @@ final class LogState {
     }
 
     /** Checkpoints the current epochs. On a full disk that is left to the next append, which fails if it cannot do it. */
-    void tryWriteEpochs() {
+    public void tryWriteEpochs() {
         try {
             writeEpochs(epochs);
         } catch (IOException failure) {
@@ -213,7 +217,7 @@ final class LogState {
     }
 
     /** Fsyncs a pending truncation before a new record or leader epoch. An owner that must not block flushes the log first. */
-    void forceCut() {
+    public void forceCut() {
         try {
             flush.forceCut(segments);
         } catch (IOException failure) {
@@ -222,7 +226,7 @@ final class LogState {
     }
 
     /** Whether the checkpoint holds the epochs of this view; from any thread. */
-    boolean epochFileHolds(LogView shown) throws IOException {
+    public boolean epochFileHolds(LogView shown) throws IOException {
         try {
             return ofRecords(epochFile.read().orElse(LeaderEpochs.EMPTY), shown)
                     .equals(ofRecords(shown.epochs(), shown));
@@ -236,7 +240,7 @@ final class LogState {
     }
 
     /** Rewrites the leader epoch checkpoint if it was changed on disk, and returns whether it was. */
-    boolean restoreEpochFile() throws IOException {
+    public boolean restoreEpochFile() throws IOException {
         boolean changed = !epochsUnwritten && !epochFileHolds(view);
         epochsUnwritten |= changed;
         writeEpochs(epochs);
@@ -244,7 +248,7 @@ final class LogState {
     }
 
     /** Stores the copied gaps. On a full disk the old ones stay in effect. */
-    void setGaps(CopiedGaps next) {
+    public void setGaps(CopiedGaps next) {
         try {
             if (!next.equals(notes.gaps())) {
                 notes.setGaps(next);
@@ -255,13 +259,13 @@ final class LogState {
     }
 
     /** A number that is unique among the segment swaps of this log. */
-    long nextReplacement() {
+    public long nextReplacement() {
         replacements++;
         return replacements;
     }
 
     /** Publishes a view of the current state. */
-    void publish() {
+    public void publish() {
         publish(segments.sealedViews(), segments.active().view());
     }
 
@@ -270,12 +274,12 @@ final class LogState {
         view = newView(sealedViews, active);
     }
 
-    StorageException failed(String what, IOException failure) {
+    public StorageException failed(String what, IOException failure) {
         return new StorageException(directory + ": " + what + " failed", failure);
     }
 
     /** Counts the failure if the disk is full, and otherwise throws a {@link StorageException}. A full disk leaves the log unchanged. */
-    void failUnlessOutOfSpace(String what, IOException failure) {
+    public void failUnlessOutOfSpace(String what, IOException failure) {
         if (!DiskErrors.isOutOfSpace(failure)) {
             throw failed(what, failure);
         }

@@ -1,8 +1,16 @@
 package io.ottla.storage;
 
+import io.ottla.storage.checkpoint.DirectoryCheckpoints;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.epoch.LeaderEpochs;
+import io.ottla.storage.segment.BatchCursor;
+import io.ottla.storage.segment.Hole;
+import io.ottla.storage.segment.Segment;
+import io.ottla.storage.segment.SegmentDeletion;
+import io.ottla.storage.segment.SegmentFiles;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * Truncates a log in a crash-safe order: publish the shorter view, lower the checkpoints, then truncate the files. The next flush makes the
  * truncation durable ({@link UnforcedCut}). Used by the log's single writer.
  */
-final class LogTruncation {
+public final class LogTruncation {
     private final LogState log;
     private final @Nullable KeptRecords kept;
 
-    LogTruncation(LogState log) {
+    public LogTruncation(LogState log) {
         this(log, null);
     }
 
@@ -32,7 +40,7 @@ final class LogTruncation {
     }
 
     /** Removes all records from this offset on. A batch that contains the offset is removed whole. */
-    void truncateTo(long offset) throws IOException {
+    public void truncateTo(long offset) throws IOException {
         if (offset >= log.endOffset) {
             return;
         }
@@ -88,7 +96,7 @@ final class LogTruncation {
     }
 
     /** Removes all records, and restarts the log at this offset. */
-    void restartAt(long offset) throws IOException {
+    public void restartAt(long offset) throws IOException {
         restartAt(offset, List.of());
     }
 
@@ -136,7 +144,7 @@ final class LogTruncation {
      *
      * @param lostFrom the segments with records from this offset on are set aside instead of deleted (safety rule R12)
      */
-    void rebuild(Handover handover, long lostFrom, long nowMs) throws IOException {
+    public void rebuild(Handover handover, long lostFrom, long nowMs) throws IOException {
         Disk disk = log.context.disk();
         long offset = handover.offset();
         long end = log.endOffset;

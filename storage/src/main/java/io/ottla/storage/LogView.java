@@ -4,7 +4,13 @@ import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.epoch.EpochEndOffset;
+import io.ottla.storage.epoch.EpochStart;
+import io.ottla.storage.epoch.LeaderEpochs;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.segment.Hole;
+import io.ottla.storage.segment.OffsetAndTimestamp;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +40,7 @@ public final class LogView {
     private final CopiedGaps gaps;
     private final Arrivals arrivals;
 
-    LogView(
+    public LogView(
             long localStartOffset,
             long highWatermark,
             long lastStableOffset,
@@ -222,7 +228,7 @@ public final class LogView {
     }
 
     /** The offset after a segment's last record: the base offset of the next segment, or the start of a hole before it. */
-    long endOfRecords(int index) {
+    public long endOfRecords(int index) {
         long next = nextOffset(index);
         for (Hole hole : holes) {
             if (hole instanceof Hole.MissingRange && hole.to() == next) {
@@ -242,12 +248,12 @@ public final class LogView {
     }
 
     /** Whether this view belongs to the log with this counter, and that log has not been truncated since. */
-    boolean isCurrent(Truncations ofLog) {
+    public boolean isCurrent(Truncations ofLog) {
         return ofLog == truncationsNow && !isOutdated();
     }
 
     /** Whether the log was truncated since, so that its files may no longer match this view. */
-    boolean isOutdated() {
+    public boolean isOutdated() {
         return truncationsNow.count() != truncations;
     }
 
@@ -336,7 +342,7 @@ public final class LogView {
     }
 
     /** The sealed segments, for planning a compaction. Reads the disk if a compaction lag is configured. */
-    List<SegmentFacts> sealedFacts(LogConfig config) throws IOException {
+    public List<SegmentFacts> sealedFacts(LogConfig config) throws IOException {
         List<SegmentFacts> facts = new ArrayList<>();
         for (int index = 0; index < sealed.length; index++) {
             facts.add(facts(index, config));
@@ -356,7 +362,7 @@ public final class LogView {
     }
 
     /** How many sealed segments start below this offset. */
-    int sealedBelow(long offset) {
+    public int sealedBelow(long offset) {
         int count = 0;
         while (count < sealed.length && sealed[count].baseOffset() < offset) {
             count++;
@@ -364,21 +370,21 @@ public final class LogView {
         return count;
     }
 
-    SegmentView segment(int index) {
+    public SegmentView segment(int index) {
         return index == sealed.length ? active : sealed[index];
     }
 
     /** The first offset after a segment. */
-    long nextOffset(int index) {
+    public long nextOffset(int index) {
         return index == sealed.length ? logEndOffset : segment(index + 1).baseOffset();
     }
 
-    LeaderEpochs epochs() {
+    public LeaderEpochs epochs() {
         return epochs;
     }
 
     /** The last segment that starts at or before the offset, the first one if none does. */
-    int floorIndex(long offset) {
+    public int floorIndex(long offset) {
         if (offset >= active.baseOffset()) {
             return sealed.length;
         }
@@ -395,7 +401,7 @@ public final class LogView {
         return low;
     }
 
-    StorageException failed(String what, Exception failure) {
+    public StorageException failed(String what, Exception failure) {
         return new StorageException(folder() + ": " + what + " failed", failure);
     }
 

@@ -1,6 +1,9 @@
 package io.ottla.storage;
 
 import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.segment.Segment;
+import io.ottla.storage.writeahead.SegmentStamp;
+import io.ottla.storage.writeahead.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -10,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * One log's use of the {@link WriteAheadLog}. At most one segment has a stamp. The stamp is deleted once that segment has been sealed or
  * truncated, and then fsynced. If the stamp's file is missing, the segment is fsynced and gets a new stamp. Used by the log's single writer.
  */
-final class LogWriteAhead {
+public final class LogWriteAhead {
     private static final int UNKNOWN = -1;
 
     private final LogContext context;
@@ -98,14 +101,14 @@ final class LogWriteAhead {
     }
 
     /** Call before segments below this offset are replaced. A stamped one among them is fsynced and loses its stamp. */
-    void replacingBelow(long offset) throws IOException {
+    public void replacingBelow(long offset) throws IOException {
         if (stamp != null && stamp.baseOffset() < offset) {
             leave();
         }
     }
 
     /** Fsyncs the stamped segment on this thread and deletes the stamp, so that the log no longer depends on the write-ahead log. */
-    void leave() throws IOException {
+    public void leave() throws IOException {
         if (stamp != null) {
             stamp.forceSegment();
             remove(stamp);

@@ -2,22 +2,23 @@ package io.ottla.storage;
 
 import io.ottla.storage.config.ServiceTopics;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** Writes checked batches at the end of a log, all or nothing, and starts new segments. Used by the log's single writer. */
-final class LogWriter {
+public final class LogWriter {
     private final LogState log;
     private final boolean ofService;
 
-    LogWriter(LogState log) {
+    public LogWriter(LogState log) {
         this.log = log;
         this.ofService = ServiceTopics.isServiceTopic(log.partition.topic());
     }
 
     /** Writes a chunk and updates the log's state. If the disk is full, undoes the write and returns false. */
-    boolean write(AppendChunk chunk, long nowMs) {
+    public boolean write(AppendChunk chunk, long nowMs) {
         if (log.context.options().keepsReserve()
                 && !log.context
                         .reserve()
@@ -63,7 +64,7 @@ final class LogWriter {
     }
 
     /** Seals the active segment and starts another at the log's end. On failure the active segment is still the active one. */
-    void roll(long nowMs) throws IOException {
+    public void roll(long nowMs) throws IOException {
         rollTo(log.endOffset, nowMs);
     }
 

@@ -39,7 +39,7 @@ public final class ProducerMemory {
     }
 
     /** Whether a leader may accept a batch of this producer. A known one grows with its first batches, and is refused later. */
-    boolean admits(ProducerStates producers, long producerId) {
+    public boolean admits(ProducerStates producers, long producerId) {
         if (heap.hasRoom(ProducerStates.PRODUCER_BYTES)) {
             return true;
         }
@@ -48,12 +48,12 @@ public final class ProducerMemory {
                 : heap.admits(holder, ProducerStates.PRODUCER_BYTES);
     }
 
-    String refusal() {
+    public String refusal() {
         return HeapAccount.refusal(holder);
     }
 
     /** Forgets idle producers while the heap fills. The silence that counts shrinks with the pressure, so the longest idle go first. */
-    void forgetIdle(ProducerStates producers) {
+    public void forgetIdle(ProducerStates producers) {
         double pressure = heap.pressure();
         if (pressure > 0) {
             producers.forgetSilent((long) (IDLE_MS * Math.pow(LONGEST_IDLE, 1 - pressure)));
@@ -80,7 +80,7 @@ public final class ProducerMemory {
         }
     }
 
-    void close() {
+    public void close() {
         charge(0);
         closed = true;
     }

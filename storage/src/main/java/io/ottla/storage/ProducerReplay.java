@@ -9,6 +9,12 @@ import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStates;
 import io.ottla.storage.producer.SequencedBatch;
 import io.ottla.storage.producer.TransactionMarker;
+import io.ottla.storage.segment.BatchCursor;
+import io.ottla.storage.segment.Hole;
+import io.ottla.storage.segment.SegmentFiles;
+import io.ottla.storage.segment.SegmentGoneException;
+import io.ottla.storage.segment.SegmentList;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -26,24 +32,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Rebuilds a log's producer state from the newest intact snapshot and the batches after it. */
-final class ProducerReplay {
+public final class ProducerReplay {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerReplay.class);
 
     private final LogContext context;
     private final Path directory;
 
-    ProducerReplay(LogContext context, Path directory) {
+    public ProducerReplay(LogContext context, Path directory) {
         this.context = context;
         this.directory = directory;
     }
 
     /** The state at this offset, from the log's segments up to it. */
-    ProducerStates load(SegmentList segments, long endOffset) throws IOException {
+    public ProducerStates load(SegmentList segments, long endOffset) throws IOException {
         return load(segments, endOffset, false);
     }
 
     /** The hole at these offsets between two segments, with the first transaction that is open where it begins. */
-    Hole missing(SegmentList segments, long from, long to) throws IOException {
+    public Hole missing(SegmentList segments, long from, long to) throws IOException {
         return new Hole.MissingRange(
                 from,
                 to,
@@ -69,7 +75,7 @@ final class ProducerReplay {
     }
 
     /** The state in the snapshot at exactly this offset, which must be above 0. Empty if that snapshot is missing or damaged. */
-    Optional<ProducerStates> restore(long offset) throws IOException {
+    public Optional<ProducerStates> restore(long offset) throws IOException {
         ProducerStates producers = new ProducerStates(context.options().maxReplayedProducers());
         return restoreNewest(producers, offset, offset) == offset ? Optional.of(producers) : Optional.empty();
     }
@@ -107,12 +113,12 @@ final class ProducerReplay {
         return false;
     }
 
-    boolean hasSnapshot(long offset) throws IOException {
+    public boolean hasSnapshot(long offset) throws IOException {
         return context.disk().exists(SegmentFiles.path(directory, offset, SegmentFiles.SNAPSHOT));
     }
 
     /** The producer state at this offset, in the snapshot format. Empty if the log has changed meanwhile. Any thread. */
-    Optional<ByteBuffer> snapshotAt(LogView view, long offset) throws IOException {
+    public Optional<ByteBuffer> snapshotAt(LogView view, long offset) throws IOException {
         return stateAt(view, offset, bytes -> {}).map(ProducerStates::snapshot);
     }
 
@@ -147,11 +153,11 @@ final class ProducerReplay {
     }
 
     /** Deletes the snapshots above this offset, because the batches that they cover may be gone. */
-    void deleteSnapshotsAfter(long offset) throws IOException {
+    public void deleteSnapshotsAfter(long offset) throws IOException {
         deleteSnapshots(snapshot -> snapshot > offset);
     }
 
-    void deleteSnapshots(LongPredicate which) throws IOException {
+    public void deleteSnapshots(LongPredicate which) throws IOException {
         for (long snapshot : snapshots()) {
             if (which.test(snapshot)) {
                 context.disk().delete(SegmentFiles.path(directory, snapshot, SegmentFiles.SNAPSHOT));
@@ -160,7 +166,7 @@ final class ProducerReplay {
     }
 
     /** Deletes the snapshots that clean shutdowns have left within segments, except the newest snapshot. */
-    void deleteOldSnapshots(SortedSet<Long> found, SegmentList segments) throws IOException {
+    public void deleteOldSnapshots(SortedSet<Long> found, SegmentList segments) throws IOException {
         Set<Long> old = new HashSet<>(found);
         if (!found.isEmpty()) {
             old.remove(found.last());
@@ -173,13 +179,13 @@ final class ProducerReplay {
         }
     }
 
-    void writeSnapshot(ProducerStates producers, long offset) throws IOException {
+    public void writeSnapshot(ProducerStates producers, long offset) throws IOException {
         AtomicFile.replace(
                 context.disk(), SegmentFiles.path(directory, offset, SegmentFiles.SNAPSHOT), producers.snapshot());
     }
 
     /** Applies the cursor's batch to the producer state, and returns the transaction that it aborts, if any. */
-    static Optional<AbortedTransaction> apply(BatchCursor cursor, ProducerStates producers) throws IOException {
+    public static Optional<AbortedTransaction> apply(BatchCursor cursor, ProducerStates producers) throws IOException {
         if (cursor.producerId() < 0) {
             return Optional.empty();
         }

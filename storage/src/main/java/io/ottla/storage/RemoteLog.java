@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.segment.OffsetAndTimestamp;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

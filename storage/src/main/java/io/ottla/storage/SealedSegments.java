@@ -1,11 +1,16 @@
 package io.ottla.storage;
 
-import io.ottla.storage.Hole.DamagedBytes;
-import io.ottla.storage.Hole.MissingRange;
-import io.ottla.storage.SegmentNotes.Aborts;
-import io.ottla.storage.SegmentNotes.Covered;
-import io.ottla.storage.SegmentNotes.Whole;
 import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.segment.Hole;
+import io.ottla.storage.segment.Hole.DamagedBytes;
+import io.ottla.storage.segment.Hole.MissingRange;
+import io.ottla.storage.segment.Segment;
+import io.ottla.storage.segment.SegmentList;
+import io.ottla.storage.segment.SegmentNotes;
+import io.ottla.storage.segment.SegmentNotes.Aborts;
+import io.ottla.storage.segment.SegmentNotes.Covered;
+import io.ottla.storage.segment.SegmentNotes.Whole;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * The holes and gaps of an open log. It keeps the {@link SegmentNotes} up to date, so that the next start can distinguish a hole from a gap
  * (safety rule R11). Used by the log's single writer.
  */
-final class SealedSegments {
+public final class SealedSegments {
     private static final Logger LOG = LoggerFactory.getLogger(SealedSegments.class);
 
     private final LogNotes notes;
@@ -36,19 +41,19 @@ final class SealedSegments {
 
     private List<Hole> holes = List.of();
 
-    /** The noted checksums of the transaction indexes of segments that touch a hole, for a {@link LogSalvage}. */
+    /** The noted checksums of the transaction indexes of segments that touch a hole, for a {@code LogSalvage}. */
     private List<Covered> lost = List.of();
 
     /** The sealed segments that the stored notes list; null if the notes must be written. */
     private SegmentView @Nullable [] noted;
 
-    SealedSegments(LogNotes notes, Path directory) {
+    public SealedSegments(LogNotes notes, Path directory) {
         this.notes = notes;
         this.directory = directory;
     }
 
     /** Takes over what a recovery has found, and writes the notes if they differ. */
-    void recovered(SegmentNotes planned, List<Hole> found, SegmentList segments) throws IOException {
+    public void recovered(SegmentNotes planned, List<Hole> found, SegmentList segments) throws IOException {
         gaps.addAll(planned.gaps());
         found.stream().filter(MissingRange.class::isInstance).map(Hole::to).forEach(gaps::remove);
         holeEnds.addAll(planned.holeEnds());
@@ -81,7 +86,8 @@ final class SealedSegments {
     }
 
     /** Replaces the holes {@code before} by the holes {@code now} after a check or a repair, and writes the notes. */
-    void replace(List<? extends Hole> before, List<? extends Hole> now, SegmentList segments) throws IOException {
+    public void replace(List<? extends Hole> before, List<? extends Hole> now, SegmentList segments)
+            throws IOException {
         List<Hole> all = new ArrayList<>(holes);
         all.removeAll(before);
         all.addAll(now);
@@ -94,13 +100,13 @@ final class SealedSegments {
     }
 
     /** The holes that end above this offset, in order. */
-    List<Hole> holesFrom(long startOffset) {
+    public List<Hole> holesFrom(long startOffset) {
         return holes.isEmpty() || holes.get(0).to() > startOffset
                 ? holes
                 : holes.stream().filter(hole -> hole.to() > startOffset).toList();
     }
 
-    void forgetHolesBelow(long startOffset) {
+    public void forgetHolesBelow(long startOffset) {
         holes = holesFrom(startOffset);
     }
 
@@ -127,7 +133,7 @@ final class SealedSegments {
     }
 
     /** Forgets all holes and gaps, in the notes too. Call when the log loses all segments. */
-    void forget() throws IOException {
+    public void forget() throws IOException {
         notes.forgetSegments();
         holeEnds.clear();
         forgetSegments();
@@ -160,14 +166,14 @@ final class SealedSegments {
 
     /** Writes the notes if the sealed segments have changed, or the file was deleted from outside. */
     @SuppressWarnings("ReferenceEquality") // the views are replaced when they change
-    void note(SegmentList segments) throws IOException {
+    public void note(SegmentList segments) throws IOException {
         if (notes.isMissing() || (noted == null ? segments.size() > 1 : noted != segments.sealedViews())) {
             write(segments, 0);
         }
     }
 
     /** Writes outdated notes on close, and includes the checksum of the active segment's transaction index. */
-    void noteAtClose(SegmentList segments, boolean written) throws IOException {
+    public void noteAtClose(SegmentList segments, boolean written) throws IOException {
         if (written && segments.active().aborted().count() > 0) {
             write(segments, 0);
         } else {

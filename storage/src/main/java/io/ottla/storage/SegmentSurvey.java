@@ -1,12 +1,14 @@
 package io.ottla.storage;
 
-import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
 import io.ottla.storage.disk.ReadFailedException;
+import io.ottla.storage.segment.BatchCursor;
+import io.ottla.storage.segment.Hole.DamagedBytes;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -18,7 +20,7 @@ import java.util.Optional;
  * Finds the damage in one segment's file (safety rule R11): batches with a wrong checksum or with offsets that contradict their neighbours,
  * bytes that are no batch, and bytes that cannot be read. It changes nothing. Recovery, checks, repairs and salvage all use it. One thread.
  */
-final class SegmentSurvey {
+public final class SegmentSurvey {
     private static final Visitor NOBODY = batch -> {};
 
     /** How far before an intact batch the survey searches for an earlier one. */
@@ -31,7 +33,7 @@ final class SegmentSurvey {
     private Optional<IOException> readFailure = Optional.empty();
 
     /** Receives the intact batches. */
-    interface Visitor {
+    public interface Visitor {
         void visit(BatchCursor batch) throws IOException;
     }
 
@@ -39,7 +41,7 @@ final class SegmentSurvey {
     private record Place(int position, long offset) {}
 
     /** {@code endOffset} is the offset after the segment's last record. */
-    SegmentSurvey(SegmentView segment, FileChannel channel, long endOffset, IoThrottle pace) {
+    public SegmentSurvey(SegmentView segment, FileChannel channel, long endOffset, IoThrottle pace) {
         this.segment = segment;
         this.channel = channel;
         this.endOffset = endOffset;
@@ -47,7 +49,7 @@ final class SegmentSurvey {
     }
 
     /** Visits the batches of the view's segment with this index, and returns whether they are intact. */
-    static boolean visitAll(LogView view, int index, IoThrottle pace, Visitor visitor) throws IOException {
+    public static boolean visitAll(LogView view, int index, IoThrottle pace, Visitor visitor) throws IOException {
         SegmentView segment = view.segment(index);
         OpenFile file = segment.acquire();
         try {
@@ -63,7 +65,7 @@ final class SegmentSurvey {
      * Reads the whole file, and returns its holes. The visitor sees each intact batch once, in order. A read error counts as damage, unless
      * the process has caused it, as with too many open files.
      */
-    List<DamagedBytes> findHoles(Visitor visitor) throws IOException {
+    public List<DamagedBytes> findHoles(Visitor visitor) throws IOException {
         List<DamagedBytes> holes = new ArrayList<>();
         Place at = walk(new Place(0, segment.baseOffset()), segment.size(), BatchCursor.SCAN_WINDOW, visitor);
         while (!isEnd(at, segment.size())) {
@@ -80,12 +82,12 @@ final class SegmentSurvey {
         return holes;
     }
 
-    Optional<IOException> readFailure() {
+    public Optional<IOException> readFailure() {
         return readFailure;
     }
 
     /** Whether a batch with this base offset and the right checksum begins at this position, also past the segment's last offset. */
-    boolean hasBatchAt(int position, long offset) throws IOException {
+    public boolean hasBatchAt(int position, long offset) throws IOException {
         try {
             BatchCursor cursor = new BatchCursor(channel, position, segment.size(), 0);
             return cursor.next() && cursor.baseOffset() == offset && cursor.crcMatches();

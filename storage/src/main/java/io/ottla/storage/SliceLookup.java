@@ -2,6 +2,9 @@ package io.ottla.storage;
 
 import io.ottla.storage.disk.OpenFile;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.BatchCursor;
+import io.ottla.storage.segment.SegmentGoneException;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 
 /** Finds the bytes of a local segment that a read returns. */

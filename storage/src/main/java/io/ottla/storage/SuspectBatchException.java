@@ -2,7 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.disk.StorageException;
 
-/** A reader has met damaged or unreadable batches that are no known {@link Hole} yet. Their segment should be checked. */
+/** A reader has met damaged or unreadable batches that are no known {@code Hole} yet. Their segment should be checked. */
 public final class SuspectBatchException extends StorageException {
     private static final long serialVersionUID = 1;
 

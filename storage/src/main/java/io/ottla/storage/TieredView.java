@@ -2,6 +2,10 @@ package io.ottla.storage;
 
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.epoch.EpochStart;
+import io.ottla.storage.segment.OffsetAndTimestamp;
+import io.ottla.storage.segment.SegmentGoneException;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,11 @@ package io.ottla.storage;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.OpenFile;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.BatchCursor;
+import io.ottla.storage.segment.OffsetAndTimestamp;
+import io.ottla.storage.segment.RecordTimes;
+import io.ottla.storage.segment.SegmentGoneException;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.util.Optional;
 

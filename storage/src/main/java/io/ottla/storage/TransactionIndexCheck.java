@@ -5,6 +5,8 @@ import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStates;
 import io.ottla.storage.producer.TransactionMarker;
+import io.ottla.storage.segment.BatchCursor;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Compares a segment's transaction index with its batches (safety rule R11). An entry may differ from the one that the batches give, as
  * long as it hides the same records: compaction removes batches and keeps entries. One thread.
  */
-final class TransactionIndexCheck implements SegmentSurvey.Visitor {
+public final class TransactionIndexCheck implements SegmentSurvey.Visitor {
     private final ProducerReplay replay;
     private final LogView view;
     private final long baseOffset;
@@ -36,7 +38,8 @@ final class TransactionIndexCheck implements SegmentSurvey.Visitor {
     private long unknownBelow = Long.MIN_VALUE;
 
     /** Below {@code cleanedTo} compaction has removed the aborted records. */
-    TransactionIndexCheck(ProducerReplay replay, LogView view, SegmentView segment, long cleanedTo, IoThrottle pace)
+    public TransactionIndexCheck(
+            ProducerReplay replay, LogView view, SegmentView segment, long cleanedTo, IoThrottle pace)
             throws IOException {
         this.pace = pace;
         this.replay = replay;
@@ -109,22 +112,22 @@ final class TransactionIndexCheck implements SegmentSurvey.Visitor {
     }
 
     /** Whether the index could not be checked, because the producer state before the segment is unavailable. */
-    boolean isInconclusive() {
+    public boolean isInconclusive() {
         return inconclusive;
     }
 
     /** After the last batch: whether the index is wrong, short, missing or unreadable. */
-    boolean isWrong() {
+    public boolean isWrong() {
         return !inconclusive && !(unchanged && stored.equals(Optional.of(wanted)));
     }
 
     /** After the last batch: what a new index should hold. */
-    List<AbortedTransaction> rebuilt() {
+    public List<AbortedTransaction> rebuilt() {
         return rebuilt;
     }
 
     /** After the last batch: whether a transaction that began below this offset is still open. */
-    boolean isOpenBelow(long offset) {
+    public boolean isOpenBelow(long offset) {
         ProducerStates state = producers();
         return state == null || state.firstUnstableOffset(Long.MAX_VALUE).orElse(offset) < offset;
     }

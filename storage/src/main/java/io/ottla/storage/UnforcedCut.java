@@ -9,7 +9,7 @@ import java.io.IOException;
  * <p>The log's notes tell the next process of it. That needs no fsync, because it matters only while the power stays. Used by the log's
  * single writer.
  */
-final class UnforcedCut {
+public final class UnforcedCut {
     private final LogNotes notes;
     private boolean pending;
 
@@ -24,7 +24,7 @@ final class UnforcedCut {
         notes.setUnforcedCut(true);
     }
 
-    boolean isPending() {
+    public boolean isPending() {
         return pending;
     }
 

@@ -1,6 +1,5 @@
 /**
- * The log of one partition: segments, indexes, recovery, retention, compaction and leader epochs, in Kafka's own file formats. The package
- * is large because its classes share the log's private state.
+ * The state of an open log, its flushes and truncations, and the views that readers get. These words hold in the whole module:
  *
  * <ul>
  *   <li><em>owner, single writer</em>: the one thread at a time that changes a log. Readers on other threads use an immutable {@link LogView}.
@@ -12,7 +11,7 @@
  *   <li><em>notes</em>: what a log stores beside Kafka's files, such as segment sizes, holes and gaps ({@link LogNotes}).
  *   <li><em>survey, repair, salvage</em>: a survey finds holes, a repair fills them from other replicas, and a salvage accepts their loss.
  *   <li><em>stray log</em>: a folder with records that were <em>set aside</em> instead of deleted, so that an operator can still read them.
- *   <li><em>stamp</em>: an empty file that ties entries of the write-ahead log to one segment ({@link SegmentStamp}).
+ *   <li><em>stamp</em>: an empty file that ties entries of the write-ahead log to one segment ({@code SegmentStamp}).
  *   <li><em>store, local start</em>: the store is tiered storage. The local start is the first offset that is read from the disk.
  * </ul>
  */

@@ -9,6 +9,8 @@ import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.batch.BatchValidator;
 import io.ottla.storage.batch.Validation;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.OffsetAndTimestamp;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.stream.IntStream;

@@ -11,8 +11,11 @@ import static io.ottla.storage.Fixture.slice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.FutureLog;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.segment.OffsetAndTimestamp;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.FileAccess;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -15,6 +15,8 @@ import io.ottla.storage.directory.FutureLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.ForceFailedException;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
 import java.util.Arrays;

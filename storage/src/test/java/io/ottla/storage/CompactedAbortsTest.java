@@ -5,9 +5,15 @@ import static io.ottla.storage.CompactionRig.put;
 import static io.ottla.storage.Fixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.cleaning.CompactedSegment;
+import io.ottla.storage.cleaning.CompactionOwner;
+import io.ottla.storage.cleaning.LogCompaction;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.directory.StoppedLog;
+import io.ottla.storage.repair.IndexFault;
+import io.ottla.storage.repair.LogRepair;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

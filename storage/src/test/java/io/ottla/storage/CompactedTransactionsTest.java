@@ -12,7 +12,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.partition.PartitionLog;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.segment.SegmentFiles;
+import io.ottla.storage.segment.TransactionIndex;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.util.stream.IntStream;

@@ -14,11 +14,17 @@ import static io.ottla.storage.Fixture.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.cleaning.CompactedSegment;
+import io.ottla.storage.cleaning.CompactionOwner;
+import io.ottla.storage.cleaning.LogCompaction;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.ForceFailedException;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.Deletion;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,9 +4,14 @@ import static io.ottla.storage.Fixture.NOW;
 import static io.ottla.storage.Fixture.bytes;
 import static io.ottla.storage.Fixture.text;
 
+import io.ottla.storage.cleaning.CompactedSegment;
+import io.ottla.storage.cleaning.CompactionOwner;
+import io.ottla.storage.cleaning.CompactionResult;
+import io.ottla.storage.cleaning.LogCompaction;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.partition.PartitionLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,11 +13,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.CompactionRig.Kept;
+import io.ottla.storage.cleaning.CompactedSegment;
+import io.ottla.storage.cleaning.CompactionOwner;
+import io.ottla.storage.cleaning.CompactionResult;
+import io.ottla.storage.cleaning.LogCompaction;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.Deletion;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
 import java.util.List;

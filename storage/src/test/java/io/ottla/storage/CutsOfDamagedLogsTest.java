@@ -3,8 +3,11 @@ package io.ottla.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.LogRepair.Outcome;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.repair.LogRepair;
+import io.ottla.storage.repair.LogRepair.Outcome;
+import io.ottla.storage.segment.Hole;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.util.Arrays;

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.ottla.storage.LogRepair.Outcome;
 import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.epoch.EpochStart;
+import io.ottla.storage.repair.LogRepair.Outcome;
+import io.ottla.storage.segment.Hole;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -9,10 +9,16 @@ import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.epoch.LeaderEpochFile;
+import io.ottla.storage.loading.SegmentInventory;
 import io.ottla.storage.producer.ProducerStateSummary;
 import io.ottla.storage.producer.ProducerStates;
+import io.ottla.storage.segment.PartitionMetadataFile;
+import io.ottla.storage.segment.SegmentFiles;
+import io.ottla.storage.segment.SegmentList;
 import io.ottla.storage.simulated.FileAccess;
 import java.io.EOFException;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.EOFException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -3,10 +3,12 @@ package io.ottla.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.LogRepair.Outcome;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.repair.LogRepair;
+import io.ottla.storage.repair.LogRepair.Outcome;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -4,6 +4,7 @@ import static io.ottla.storage.Fixture.NOW;
 import static io.ottla.storage.Fixture.append;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.FileAccess;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -5,6 +5,7 @@ import static io.ottla.storage.Fixture.appendMany;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.checkpoint.DirectoryCheckpoints;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.cleaning.LogCompaction;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DiskReserve;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.Deletion;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.LongSummaryStatistics;
 import java.util.Set;

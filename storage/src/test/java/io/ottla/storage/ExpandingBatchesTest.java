@@ -9,6 +9,7 @@ import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.batch.StoredRecords;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.OffsetAndTimestamp;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ottla.storage.disk.LogDirLockedException;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.PartitionMetadataFile;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,8 @@ import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.segment.PartitionFolder;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,12 @@ package io.ottla.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.epoch.EpochStart;
+import io.ottla.storage.epoch.LeaderEpochFile;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.repair.IndexFault;
+import io.ottla.storage.repair.LogRepair;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.FileAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -10,6 +10,7 @@ import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.partition.PartitionLog;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -8,8 +8,10 @@ import static io.ottla.storage.Fixture.batchAt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

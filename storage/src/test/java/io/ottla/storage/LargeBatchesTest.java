@@ -7,6 +7,9 @@ import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.dump.LogDump;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.OffsetAndTimestamp;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.lang.annotation.Retention;
@@ -20,7 +23,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every reader of a segment, with batches that are larger than the windows of {@link BatchCursor}. */
+/** Every reader of a segment, with batches that are larger than the windows of {@code BatchCursor}. */
 class LargeBatchesTest {
     private static final Path FOLDER = Fixture.ROOT.resolve(Fixture.PARTITION.toString());
     private static final Path FILE = SegmentFiles.path(FOLDER, 0, SegmentFiles.LOG);

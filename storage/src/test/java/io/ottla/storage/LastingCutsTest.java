@@ -10,6 +10,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.segment.PartitionFolder;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.FileAccess;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -12,6 +12,8 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.config.LogConfigBuilder;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.InMemoryDisk;
 import io.ottla.storage.simulated.Interference;
 import java.io.IOException;

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.partition.PartitionLog;
 import io.ottla.storage.simulated.InMemoryDisk;
 import org.junit.jupiter.api.Test;
 

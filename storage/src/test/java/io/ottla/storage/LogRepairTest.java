@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.ottla.storage.LogRepair.Outcome;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.epoch.LeaderEpochFile;
+import io.ottla.storage.repair.LogRepair.Outcome;
+import io.ottla.storage.segment.Hole;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.FileAccess;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -15,6 +15,9 @@ import static io.ottla.storage.Fixture.slice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.epoch.LeaderEpochFile;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.Deletion;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -8,6 +8,7 @@ import static io.ottla.storage.Fixture.newLog;
 import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.partition.PartitionLog;
 import org.junit.jupiter.api.Test;
 
 class LogTruncationTest {

@@ -6,6 +6,8 @@ import static io.ottla.storage.Fixture.appendMany;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.segment.PartitionMetadataFile;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.IOException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.junit.jupiter.api.Test;

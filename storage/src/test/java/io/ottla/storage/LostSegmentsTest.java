@@ -5,8 +5,12 @@ import static io.ottla.storage.Fixture.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.checkpoint.DirectoryCheckpoints;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.disk.DirectoryEntry;
+import io.ottla.storage.segment.Deletion;
+import io.ottla.storage.segment.Hole;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -6,6 +6,8 @@ import static io.ottla.storage.Fixture.appendMany;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.checkpoint.DirectoryCheckpoints;
+import io.ottla.storage.checkpoint.OffsetCheckpointFile;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.simulated.FileAccess;

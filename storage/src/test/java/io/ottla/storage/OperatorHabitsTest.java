@@ -5,11 +5,15 @@ import static io.ottla.storage.Fixture.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.checkpoint.DirectoryCheckpoints;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk.Mode;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.Deletion;
+import io.ottla.storage.segment.PartitionMetadataFile;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

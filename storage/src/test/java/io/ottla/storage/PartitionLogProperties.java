@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.Deletion;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,8 @@ import static io.ottla.storage.Fixture.PARTITION;
 import static io.ottla.storage.Fixture.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.checkpoint.DirectoryCheckpoints;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -14,8 +14,11 @@ import static io.ottla.storage.Fixture.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.checkpoint.DirectoryCheckpoints;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

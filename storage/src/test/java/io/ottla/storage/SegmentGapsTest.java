@@ -3,7 +3,10 @@ package io.ottla.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.checkpoint.DirectoryCheckpoints;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -8,8 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.disk.FileHandles;
 import io.ottla.storage.disk.PageCache;
+import io.ottla.storage.segment.IndexEntry;
+import io.ottla.storage.segment.Segment;
+import io.ottla.storage.segment.SegmentFiles;
+import io.ottla.storage.segment.SegmentList;
+import io.ottla.storage.segment.SegmentView;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,11 @@ package io.ottla.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.SequenceHistory.Entry;
+import io.ottla.storage.partition.PartitionLog;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.repair.LogRepair;
+import io.ottla.storage.segment.OffsetAndTimestamp;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

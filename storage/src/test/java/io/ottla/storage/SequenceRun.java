@@ -4,9 +4,11 @@ import static io.ottla.storage.Fixture.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.SequenceHistory.Entry;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.directory.SecondLogs;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.Deletion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -9,6 +9,8 @@ import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.BatchCursor;
 import java.lang.reflect.Field;
 import java.util.Random;
 import java.util.function.IntFunction;

@@ -9,10 +9,17 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.config.TierConfig;
 import io.ottla.storage.directory.FutureLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.BatchRange;
+import io.ottla.storage.segment.Deletion;
+import io.ottla.storage.segment.Hole;
+import io.ottla.storage.segment.OffsetAndTimestamp;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;

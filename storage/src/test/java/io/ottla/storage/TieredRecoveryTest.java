@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.config.TierConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.epoch.EpochStart;
+import io.ottla.storage.partition.PartitionLog;
 import io.ottla.storage.producer.ProducerStateSummary;
 import io.ottla.storage.producer.ProducerStates;
+import io.ottla.storage.segment.Deletion;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.lang.reflect.Proxy;

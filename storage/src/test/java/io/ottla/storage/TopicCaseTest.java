@@ -5,13 +5,17 @@ import static io.ottla.storage.Fixture.NOW;
 import static io.ottla.storage.Fixture.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.FoundLog;
 import io.ottla.storage.directory.FutureLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.directory.StoppedLog;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.CaseFoldingDisk;
 import io.ottla.storage.simulated.InMemoryDisk;
+import io.ottla.storage.writeahead.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,6 +8,7 @@ import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.dump.LogDump;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.kafka.common.compress.Compression;

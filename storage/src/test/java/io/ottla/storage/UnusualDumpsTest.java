@@ -7,6 +7,7 @@ import static io.ottla.storage.Fixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.dump.LogDump;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.partition.PartitionLog;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.Set;
 import java.util.stream.IntStream;

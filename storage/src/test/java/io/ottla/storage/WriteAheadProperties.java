@@ -3,6 +3,7 @@ package io.ottla.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.partition.PartitionLog;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,12 +11,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.storage.checkpoint.DirectoryCheckpoints;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.directory.StoppedLog;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
+import io.ottla.storage.writeahead.WriteAheadFile;
+import io.ottla.storage.writeahead.WriteAheadLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

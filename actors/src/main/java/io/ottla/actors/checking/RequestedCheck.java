@@ -1,7 +1,7 @@
 package io.ottla.actors.checking;
 
-import io.ottla.storage.Hole;
-import io.ottla.storage.IndexFault;
+import io.ottla.storage.repair.IndexFault;
+import io.ottla.storage.segment.Hole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -2,9 +2,9 @@ package io.ottla.actors.checking;
 
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
-import io.ottla.storage.Hole;
 import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.Hole;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.ottla.actors.controller;
 
 import io.ottla.storage.CopiedGaps;
-import io.ottla.storage.EpochStart;
 import io.ottla.storage.LogView;
+import io.ottla.storage.epoch.EpochStart;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,8 +7,8 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.StalledFollower;
-import io.ottla.storage.Hole;
 import io.ottla.storage.LogView;
+import io.ottla.storage.segment.Hole;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 

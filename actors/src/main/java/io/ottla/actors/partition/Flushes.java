@@ -2,9 +2,9 @@ package io.ottla.actors.partition;
 
 import io.ottla.actors.health.WorkWatch;
 import io.ottla.storage.FlushTicket;
-import io.ottla.storage.PartitionLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.partition.PartitionLog;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.ottla.actors.partition;
 
 import io.ottla.actors.partition.state.Losses;
 import io.ottla.actors.reply.Stages;
-import io.ottla.storage.PartitionLog;
+import io.ottla.storage.partition.PartitionLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletionStage;

@@ -1,10 +1,10 @@
 package io.ottla.actors.partition;
 
-import io.ottla.storage.PartitionLog;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.FutureLogs;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.partition.PartitionLog;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;

@@ -1,12 +1,12 @@
 package io.ottla.actors.partition;
 
 import io.ottla.storage.LogView;
-import io.ottla.storage.PartitionLog;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.config.ServiceTopics;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.partition.PartitionLog;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicIdPartition;
 

@@ -1,10 +1,10 @@
 package io.ottla.actors.partition;
 
 import io.ottla.storage.LogView;
-import io.ottla.storage.PartitionLog;
 import io.ottla.storage.directory.FutureLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.partition.PartitionLog;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;

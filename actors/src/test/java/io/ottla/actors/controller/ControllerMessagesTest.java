@@ -18,7 +18,7 @@ import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.remote.ControlMessage;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.balance.BalanceStatus;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

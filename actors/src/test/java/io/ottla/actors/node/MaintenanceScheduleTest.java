@@ -13,7 +13,7 @@ import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.Replication;
 import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
-import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;

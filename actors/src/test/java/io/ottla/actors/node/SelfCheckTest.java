@@ -27,7 +27,7 @@ import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
-import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;

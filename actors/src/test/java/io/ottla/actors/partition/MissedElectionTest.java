@@ -3,10 +3,10 @@ package io.ottla.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.partition.state.FetchFrom;
-import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.Fixture;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.List;
 import java.util.Set;

@@ -3,9 +3,9 @@ package io.ottla.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.storage.WriteAheadLog;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.writeahead.WriteAheadLog;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;

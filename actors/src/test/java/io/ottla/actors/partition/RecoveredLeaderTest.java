@@ -3,10 +3,10 @@ package io.ottla.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;

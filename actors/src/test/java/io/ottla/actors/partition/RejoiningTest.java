@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.FollowerFetch;
-import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.Fixture;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.epoch.EpochEndOffset;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.List;
 import org.apache.kafka.common.compress.Compression;

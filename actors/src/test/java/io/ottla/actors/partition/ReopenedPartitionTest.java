@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import io.ottla.actors.partition.state.ReplicationRules;
-import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.charset.StandardCharsets;

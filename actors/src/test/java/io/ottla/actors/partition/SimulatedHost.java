@@ -1,7 +1,7 @@
 package io.ottla.actors.partition;
 
-import io.ottla.storage.PartitionLog;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.partition.PartitionLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

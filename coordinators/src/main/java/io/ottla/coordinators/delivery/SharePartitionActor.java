@@ -25,7 +25,7 @@ import io.ottla.coordinators.delivery.state.Stall;
 import io.ottla.coordinators.delivery.state.StateCall;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

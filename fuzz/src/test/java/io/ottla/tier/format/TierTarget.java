@@ -3,9 +3,9 @@ package io.ottla.tier.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.fuzz.FuzzTarget;
-import io.ottla.storage.BatchRange;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.segment.BatchRange;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

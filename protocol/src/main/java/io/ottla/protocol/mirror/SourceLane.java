@@ -5,7 +5,7 @@ import io.ottla.actors.partition.state.ByteRate;
 import io.ottla.actors.partition.state.mirror.SourceAnswer;
 import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
 import io.ottla.protocol.fetch.CopyFacts;
-import io.ottla.storage.EpochEndOffset;
+import io.ottla.storage.epoch.EpochEndOffset;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import io.ottla.protocol.fetch.Follower;
 import io.ottla.protocol.outbound.FollowedPartition.State;
 import io.ottla.protocol.outbound.FollowedPartition.Wish;
 import io.ottla.protocol.outbound.connection.Frame;
-import io.ottla.storage.EpochEndOffset;
+import io.ottla.storage.epoch.EpochEndOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

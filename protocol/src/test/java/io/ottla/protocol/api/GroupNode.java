@@ -16,7 +16,7 @@ import io.ottla.coordinators.transaction.RemoteTransactions;
 import io.ottla.coordinators.transaction.TransactionCoordinators;
 import io.ottla.coordinators.transaction.TransactionMarkers;
 import io.ottla.protocol.Broker;
-import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.ottla.actors.mirror.LinkSettings;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.mirror.SourceAnswer;
 import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
-import io.ottla.storage.EpochEndOffset;
+import io.ottla.storage.epoch.EpochEndOffset;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

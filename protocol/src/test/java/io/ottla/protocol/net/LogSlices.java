@@ -1,14 +1,14 @@
 package io.ottla.protocol.net;
 
 import io.ottla.protocol.Sizes;
-import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.LogSlice;
-import io.ottla.storage.PartitionLog;
 import io.ottla.storage.ReadResult;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.partition.PartitionLog;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Random;

@@ -7,7 +7,7 @@ import io.ottla.actors.node.HeldLogs;
 import io.ottla.limits.HeapAccount;
 import io.ottla.limits.HeapShare;
 import io.ottla.server.lifecycle.StartFailure;
-import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.LogDirLockedException;

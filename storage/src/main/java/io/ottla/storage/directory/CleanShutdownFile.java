@@ -1,6 +1,6 @@
 package io.ottla.storage.directory;
 
-import io.ottla.storage.DirectoryCheckpoints;
+import io.ottla.storage.checkpoint.DirectoryCheckpoints;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import java.io.IOException;

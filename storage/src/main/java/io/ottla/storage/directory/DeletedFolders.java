@@ -1,10 +1,10 @@
 package io.ottla.storage.directory;
 
-import io.ottla.storage.Deletion;
-import io.ottla.storage.PartitionFolder;
 import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.Deletion;
+import io.ottla.storage.segment.PartitionFolder;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.ottla.storage.directory;
 
-import io.ottla.storage.Deletion;
 import io.ottla.storage.LogContext;
-import io.ottla.storage.PartitionFolder;
-import io.ottla.storage.PartitionMetadataFile;
-import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.SideBySide;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.Deletion;
+import io.ottla.storage.segment.PartitionFolder;
+import io.ottla.storage.segment.PartitionMetadataFile;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;

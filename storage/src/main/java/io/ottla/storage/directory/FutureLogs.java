@@ -1,16 +1,16 @@
 package io.ottla.storage.directory;
 
-import io.ottla.storage.Deletion;
 import io.ottla.storage.LogContext;
 import io.ottla.storage.LogOpening;
 import io.ottla.storage.LogView;
-import io.ottla.storage.PartitionFolder;
-import io.ottla.storage.PartitionLog;
-import io.ottla.storage.PartitionMetadataFile;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.Deletion;
+import io.ottla.storage.segment.PartitionFolder;
+import io.ottla.storage.segment.PartitionMetadataFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

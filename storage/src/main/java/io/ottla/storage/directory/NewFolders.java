@@ -1,10 +1,10 @@
 package io.ottla.storage.directory;
 
-import io.ottla.storage.PartitionFolder;
-import io.ottla.storage.PartitionMetadataFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskWatch;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.PartitionFolder;
+import io.ottla.storage.segment.PartitionMetadataFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.ottla.storage.directory;
 
-import io.ottla.storage.Deletion;
+import io.ottla.storage.segment.Deletion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package io.ottla.storage.directory;
 
 import io.ottla.storage.LogContext;
-import io.ottla.storage.LogDirectoryOptions;
-import io.ottla.storage.LogSalvage;
-import io.ottla.storage.LostMarker;
-import io.ottla.storage.PartitionFolder;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.LogDirLockedException;
+import io.ottla.storage.repair.LogSalvage;
+import io.ottla.storage.repair.LostMarker;
+import io.ottla.storage.segment.PartitionFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.ottla.storage.directory;
 
 import io.ottla.storage.LogContext;
-import io.ottla.storage.PartitionFolder;
-import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.segment.PartitionFolder;
+import io.ottla.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.ottla.storage.dump;
 
-import io.ottla.storage.CheckpointText;
-import io.ottla.storage.SegmentFiles;
-import io.ottla.storage.TransactionIndex;
+import io.ottla.storage.checkpoint.CheckpointText;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStateSummary;
 import io.ottla.storage.producer.ProducerStates;
+import io.ottla.storage.segment.SegmentFiles;
+import io.ottla.storage.segment.TransactionIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.ottla.storage.dump;
 
-import io.ottla.storage.BatchCursor;
-import io.ottla.storage.SegmentFiles;
-import io.ottla.storage.WriteAheadEntry;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
+import io.ottla.storage.segment.BatchCursor;
+import io.ottla.storage.segment.SegmentFiles;
+import io.ottla.storage.writeahead.WriteAheadEntry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

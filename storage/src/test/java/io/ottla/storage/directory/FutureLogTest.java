@@ -10,12 +10,12 @@ import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.Deletion;
 import io.ottla.storage.Fixture;
-import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.LogView;
-import io.ottla.storage.PartitionLog;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.Deletion;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

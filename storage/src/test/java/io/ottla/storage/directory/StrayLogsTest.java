@@ -9,11 +9,11 @@ import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.Fixture;
-import io.ottla.storage.PartitionLog;
-import io.ottla.storage.PartitionMetadataFile;
-import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.disk.DirectoryEntry;
+import io.ottla.storage.partition.PartitionLog;
+import io.ottla.storage.segment.PartitionMetadataFile;
+import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -10,9 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.Fixture;
-import io.ottla.storage.PartitionLog;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.partition.PartitionLog;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.metadata.tier.Tombstone;
 import io.ottla.limits.Capability;
-import io.ottla.storage.PartitionFolder;
+import io.ottla.storage.segment.PartitionFolder;
 import io.ottla.tier.format.Stamp;
 import io.ottla.tier.format.TopicFacts;
 import io.ottla.tier.restore.FoundPartition;

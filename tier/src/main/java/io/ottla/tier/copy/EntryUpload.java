@@ -1,11 +1,11 @@
 package io.ottla.tier.copy;
 
 import io.ottla.storage.Arrivals;
-import io.ottla.storage.BatchRange;
 import io.ottla.storage.LogView;
 import io.ottla.storage.SegmentExport;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.segment.BatchRange;
 import io.ottla.tier.format.BackupKey;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;

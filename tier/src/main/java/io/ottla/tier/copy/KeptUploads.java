@@ -1,6 +1,6 @@
 package io.ottla.tier.copy;
 
-import io.ottla.storage.BatchRange;
+import io.ottla.storage.segment.BatchRange;
 import io.ottla.tier.format.BackupKey;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -2,7 +2,7 @@ package io.ottla.tier.copy;
 
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Manifest;
 import io.ottla.tier.format.Page;

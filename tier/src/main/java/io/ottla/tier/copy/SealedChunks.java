@@ -1,7 +1,7 @@
 package io.ottla.tier.copy;
 
-import io.ottla.storage.BatchRange;
 import io.ottla.storage.SegmentExport;
+import io.ottla.storage.segment.BatchRange;
 import io.ottla.tier.format.BackupKey;
 import io.ottla.tier.store.Content;
 import java.io.ByteArrayInputStream;

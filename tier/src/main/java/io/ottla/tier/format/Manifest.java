@@ -1,7 +1,7 @@
 package io.ottla.tier.format;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

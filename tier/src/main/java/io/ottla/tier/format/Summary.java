@@ -2,9 +2,9 @@ package io.ottla.tier.format;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.ottla.storage.Arrivals;
-import io.ottla.storage.BatchRange;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.segment.BatchRange;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.ottla.tier.read;
 
 import io.ottla.actors.partition.state.DiskRoom;
-import io.ottla.storage.DetachedSegment;
-import io.ottla.storage.DetachedSegments;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskReserve;
+import io.ottla.storage.tiering.DetachedSegment;
+import io.ottla.storage.tiering.DetachedSegments;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.ottla.tier.read;
 
-import io.ottla.storage.DetachedSegment;
+import io.ottla.storage.tiering.DetachedSegment;
 import io.ottla.tier.state.ReadWindow;
 import io.ottla.tier.store.Priority;
 import java.util.HashMap;

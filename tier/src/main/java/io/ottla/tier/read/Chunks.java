@@ -1,7 +1,7 @@
 package io.ottla.tier.read;
 
-import io.ottla.storage.BatchRange;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.segment.BatchRange;
 import io.ottla.tier.format.BackupKey;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;

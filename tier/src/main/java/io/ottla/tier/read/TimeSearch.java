@@ -1,8 +1,8 @@
 package io.ottla.tier.read;
 
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.storage.OffsetAndTimestamp;
-import io.ottla.storage.RecordTimes;
+import io.ottla.storage.segment.OffsetAndTimestamp;
+import io.ottla.storage.segment.RecordTimes;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.PageName;
 import io.ottla.tier.format.Span;

@@ -1,6 +1,6 @@
 package io.ottla.tier.restore;
 
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Summary;
 import io.ottla.tier.read.Chunks;

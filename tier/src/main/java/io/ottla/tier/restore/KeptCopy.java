@@ -5,7 +5,7 @@ import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import io.ottla.tier.format.Manifest;
 import io.ottla.tier.read.BackupRecords;
 import io.ottla.tier.read.Indexes;

@@ -3,7 +3,7 @@ package io.ottla.tier.restore;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TierTotals;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;

@@ -1,7 +1,7 @@
 package io.ottla.tier.restore;
 
 import io.ottla.storage.Arrivals;
-import io.ottla.storage.BatchRange;
+import io.ottla.storage.segment.BatchRange;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;

@@ -1,9 +1,9 @@
 package io.ottla.tier.restore;
 
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.storage.BatchRange;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import io.ottla.storage.producer.ProducerStates;
+import io.ottla.storage.segment.BatchRange;
 import io.ottla.tier.copy.Sizes;
 import io.ottla.tier.format.EmptyBatch;
 import io.ottla.tier.format.Entry;

@@ -3,7 +3,7 @@ package io.ottla.tier.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,8 +3,8 @@ package io.ottla.tier.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.storage.BatchRange;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
+import io.ottla.storage.segment.BatchRange;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;

@@ -4,8 +4,8 @@ import static io.ottla.tier.simulation.Invariant.T10_READS_ARE_THE_LOG;
 
 import io.ottla.actors.partition.Partition;
 import io.ottla.storage.LogView;
-import io.ottla.storage.OffsetAndTimestamp;
 import io.ottla.storage.TieredView;
+import io.ottla.storage.segment.OffsetAndTimestamp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

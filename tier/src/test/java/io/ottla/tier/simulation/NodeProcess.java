@@ -9,7 +9,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
-import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.read.IndexCache;

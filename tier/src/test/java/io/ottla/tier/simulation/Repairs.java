@@ -3,7 +3,7 @@ package io.ottla.tier.simulation;
 import static io.ottla.tier.simulation.Invariant.T17_REPAIRS_LIST_ONLY_COMMITTED_RECORDS;
 
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.read.Indexes;

@@ -1,7 +1,7 @@
 package io.ottla.actors.partition.state;
 
-import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogView;
+import io.ottla.storage.epoch.EpochEndOffset;
 
 /** Adapts a log view for {@link FollowerState}. */
 public record FollowerLogView(LogView view) implements FollowerState.OwnLog {

@@ -1,7 +1,7 @@
 package io.ottla.actors.partition.state;
 
 import io.ottla.actors.metadata.PartitionImage;
-import io.ottla.storage.EpochEndOffset;
+import io.ottla.storage.epoch.EpochEndOffset;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 

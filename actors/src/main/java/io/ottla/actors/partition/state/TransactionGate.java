@@ -1,6 +1,6 @@
 package io.ottla.actors.partition.state;
 
-import io.ottla.storage.PartitionLog;
+import io.ottla.storage.partition.PartitionLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

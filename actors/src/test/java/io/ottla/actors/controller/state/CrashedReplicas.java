@@ -9,7 +9,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.LogHistory;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

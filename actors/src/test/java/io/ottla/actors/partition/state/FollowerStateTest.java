@@ -3,7 +3,7 @@ package io.ottla.actors.partition.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.partition.state.FollowerState.Remedy;
-import io.ottla.storage.EpochEndOffset;
+import io.ottla.storage.epoch.EpochEndOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

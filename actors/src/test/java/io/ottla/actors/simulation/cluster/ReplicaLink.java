@@ -9,7 +9,7 @@ import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.IsrChange;
 import io.ottla.actors.simulation.SimulatedFeed;
-import io.ottla.storage.EpochEndOffset;
+import io.ottla.storage.epoch.EpochEndOffset;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;

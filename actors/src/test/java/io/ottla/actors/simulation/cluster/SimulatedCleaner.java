@@ -1,9 +1,9 @@
 package io.ottla.actors.simulation.cluster;
 
 import io.ottla.actors.partition.Partition;
-import io.ottla.storage.CompactedSegment;
-import io.ottla.storage.CompactionOwner;
-import io.ottla.storage.LogCompaction;
+import io.ottla.storage.cleaning.CompactedSegment;
+import io.ottla.storage.cleaning.CompactionOwner;
+import io.ottla.storage.cleaning.LogCompaction;
 import io.ottla.storage.compaction.CompactionOptions;
 import java.util.Optional;
 

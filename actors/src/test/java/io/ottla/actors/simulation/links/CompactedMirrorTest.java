@@ -3,13 +3,13 @@ package io.ottla.actors.simulation.links;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.state.LinkedCluster;
-import io.ottla.storage.CompactedSegment;
-import io.ottla.storage.CompactionOwner;
-import io.ottla.storage.LogCompaction;
-import io.ottla.storage.PartitionLog;
+import io.ottla.storage.cleaning.CompactedSegment;
+import io.ottla.storage.cleaning.CompactionOwner;
+import io.ottla.storage.cleaning.LogCompaction;
 import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.partition.PartitionLog;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

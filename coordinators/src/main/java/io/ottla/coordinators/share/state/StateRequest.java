@@ -1,6 +1,6 @@
 package io.ottla.coordinators.share.state;
 
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 

@@ -2,7 +2,7 @@ package io.ottla.coordinators.delivery.state;
 
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.TestState;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.ottla.coordinators.share.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

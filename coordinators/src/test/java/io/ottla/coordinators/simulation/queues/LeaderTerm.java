@@ -17,7 +17,7 @@ import io.ottla.coordinators.delivery.state.SharePartition;
 import io.ottla.coordinators.delivery.state.StateCall;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
-import io.ottla.storage.EpochStart;
+import io.ottla.storage.epoch.EpochStart;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -13,7 +13,7 @@ import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.WrongLeader;
 import io.ottla.protocol.partition.Lookup;
 import io.ottla.protocol.partition.Replicas;
-import io.ottla.storage.EpochEndOffset;
+import io.ottla.storage.epoch.EpochEndOffset;
 import java.util.Optional;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;

@@ -1,10 +1,10 @@
 package io.ottla.protocol.api.records;
 
 import io.ottla.actors.partition.PartitionView;
-import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogView;
-import io.ottla.storage.OffsetAndTimestamp;
 import io.ottla.storage.TieredView;
+import io.ottla.storage.epoch.EpochEndOffset;
+import io.ottla.storage.segment.OffsetAndTimestamp;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;

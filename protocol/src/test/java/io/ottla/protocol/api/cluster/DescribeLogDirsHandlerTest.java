@@ -9,7 +9,7 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.protocol.api.TestBroker;
 import io.ottla.protocol.api.TestReplica;
-import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
 import java.nio.file.Path;

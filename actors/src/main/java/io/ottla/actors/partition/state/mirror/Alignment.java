@@ -3,7 +3,7 @@ package io.ottla.actors.partition.state.mirror;
 import io.ottla.actors.metadata.MirroredPartition.Cut;
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.actors.partition.state.FollowerState;
-import io.ottla.storage.EpochEndOffset;
+import io.ottla.storage.epoch.EpochEndOffset;
 import java.util.Optional;
 
 /** Decides what a mismatch between the source's log and the mirror's means (safety rules L3, L5 and L12). */

@@ -2,7 +2,7 @@ package io.ottla.actors.partition.state.mirror;
 
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.storage.Arrivals;
-import io.ottla.storage.EpochEndOffset;
+import io.ottla.storage.epoch.EpochEndOffset;
 import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 

@@ -1,3 +1,0 @@
-package io.ottla.storage;
-
-record IndexEntry(long key, int value) {}

@@ -1,8 +1,0 @@
-package io.ottla.storage;
-
-/** A view refers to a segment that was deleted since. It is always turned into a return value before it leaves this package. */
-final class SegmentGoneException extends RuntimeException {
-    SegmentGoneException(long baseOffset) {
-        super("segment " + baseOffset + " has been deleted", null, false, false);
-    }
-}

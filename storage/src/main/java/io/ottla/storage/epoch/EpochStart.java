@@ -1,0 +1,4 @@
+package io.ottla.storage.epoch;
+
+/** The first offset of a leader epoch. */
+public record EpochStart(int epoch, long offset) {}

@@ -1,0 +1,3 @@
+package io.ottla.storage.segment;
+
+public record IndexEntry(long key, int value) {}
