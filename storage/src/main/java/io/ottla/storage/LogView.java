@@ -352,13 +352,15 @@ public final class LogView {
 
     SegmentFacts facts(int index, LogConfig config) throws IOException {
         SegmentView segment = sealed[index];
+        long arrivedMs =
+                arrivals().lastBelowMs(nextOffset(index), segment.segment().writtenMs());
         return new SegmentFacts(
                 segment.baseOffset(),
                 segment(index + 1).baseOffset(),
                 segment.size(),
                 segment.indexBytes(),
                 config.maxCompactionLagMs() == Long.MAX_VALUE ? BatchHeader.NONE : segment.firstTimestampMs(),
-                config.minCompactionLagMs() == 0 ? BatchHeader.NONE : segment.newestMs());
+                config.minCompactionLagMs() == 0 ? BatchHeader.NONE : Math.max(segment.newestMs(), arrivedMs));
     }
 
     /** How many sealed segments start below this offset. */

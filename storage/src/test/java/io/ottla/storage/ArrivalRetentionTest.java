@@ -95,6 +95,25 @@ class ArrivalRetentionTest {
         assertExpiresBetween(log, NOW + WEEK, NOW + WEEK + 1);
     }
 
+    /** A transaction's marker has the present time, so it seals the segment of a backfill at once. */
+    @ParameterizedTest
+    @ValueSource(longs = {LONG_AGO, NOW - DAY, 0, NOW})
+    void aRecordStaysUncompactedForTheLeastLagFromItsArrival(long timestampMs) {
+        log.updateConfig(BY_ARRIVAL.toBuilder()
+                .cleanupPolicy(Set.of(CleanupPolicy.COMPACT))
+                .minCompactionLagMs(DAY)
+                .segmentMs(1)
+                .build());
+        append(timestampMs, NOW);
+        append(NOW + 2, NOW);
+
+        for (PartitionLog one : List.of(log, copiedAt(NOW))) {
+            one.updateHighWatermark(Long.MAX_VALUE);
+            assertThat(one.cleanable(NOW + DAY - 1).dirtyBytes()).isZero();
+        }
+        assertThat(log.cleanable(NOW + DAY).dirtyBytes()).isPositive();
+    }
+
     @Test
     void aTimestampInTheFutureStillCounts() {
         log.updateConfig(BY_ARRIVAL.toBuilder().timestampAfterMaxMs(DAY).build());

@@ -8,7 +8,7 @@ package io.ottla.storage.compaction;
  * @param bytes its size
  * @param indexBytes size of the larger of its two indexes
  * @param oldestMs timestamp of its first batch, negative where it has none
- * @param newestMs its largest timestamp, or when it was written where records have none
+ * @param newestMs its largest timestamp or, if that is later, the arrival of its last late record; when it was written where records have none
  */
 public record SegmentFacts(
         long baseOffset, long nextOffset, long bytes, long indexBytes, long oldestMs, long newestMs) {}
