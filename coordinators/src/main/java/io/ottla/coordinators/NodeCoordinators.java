@@ -15,7 +15,7 @@ import io.ottla.coordinators.share.ShareStateTopic;
 import io.ottla.coordinators.transaction.RemoteTransactions;
 import io.ottla.coordinators.transaction.TransactionCoordinators;
 import io.ottla.coordinators.transaction.TransactionMarkers;
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.ottla.registry;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.Turns;
+import io.ottla.limits.fairness.Turns;
+import io.ottla.limits.heap.HeapAccount;
 import io.ottla.parts.SchemaIdGaps;
 import io.ottla.registry.state.Checked;
 import io.ottla.registry.state.ContextSearch;

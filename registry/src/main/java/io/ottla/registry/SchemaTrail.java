@@ -1,7 +1,7 @@
 package io.ottla.registry;
 
-import io.ottla.limits.AuditLog;
-import io.ottla.limits.AuditLog.Change;
+import io.ottla.limits.logging.AuditLog;
+import io.ottla.limits.logging.AuditLog.Change;
 import io.ottla.registry.state.Decision;
 import io.ottla.registry.state.LogEntry;
 import io.ottla.registry.state.SchemaVersion;

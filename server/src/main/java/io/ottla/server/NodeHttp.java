@@ -7,7 +7,7 @@ import io.ottla.actors.health.Warnings;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.coordinators.NodeCoordinators;
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
 import io.ottla.parts.Trouble;

@@ -2,7 +2,7 @@ package io.ottla.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

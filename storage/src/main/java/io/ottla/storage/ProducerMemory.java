@@ -1,8 +1,8 @@
 package io.ottla.storage;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.Holder;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
+import io.ottla.limits.heap.Holder;
 import io.ottla.storage.producer.ProducerStates;
 
 /** Charges one log's producers to the heap's account, under the log's topic. The log's writer uses it, and any thread reads its figures. */

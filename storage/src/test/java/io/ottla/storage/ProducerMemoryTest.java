@@ -6,9 +6,9 @@ import static io.ottla.storage.Fixture.transactional;
 import static io.ottla.storage.ProducerMemory.IDLE_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.Holder;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
+import io.ottla.limits.heap.Holder;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;

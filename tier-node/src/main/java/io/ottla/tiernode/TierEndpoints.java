@@ -8,7 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.time.Uptime;
-import io.ottla.limits.AuditLog;
+import io.ottla.limits.logging.AuditLog;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tier.work.BackupSettings;
 import io.ottla.tiernode.job.Execution;

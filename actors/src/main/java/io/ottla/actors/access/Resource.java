@@ -1,6 +1,6 @@
 package io.ottla.actors.access;
 
-import io.ottla.limits.LetterTopic;
+import io.ottla.limits.conventions.LetterTopic;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**

@@ -1,7 +1,7 @@
 package io.ottla.actors.access;
 
 import io.ottla.actors.metadata.security.Acl;
-import io.ottla.limits.AuditLog;
+import io.ottla.limits.logging.AuditLog;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.utils.internals.SecurityUtils;

@@ -1,6 +1,6 @@
 package io.ottla.actors.config;
 
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 import java.util.Arrays;
 
 /**

@@ -7,7 +7,7 @@ import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -18,7 +18,7 @@ import io.ottla.actors.membership.state.Standing;
 import io.ottla.actors.membership.state.Whereabouts;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeAddress;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.ottla.actors.metadata;
 
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.Arrays;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.ottla.actors.metadata;
 
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.tier.TiersImage;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.Map;
 import java.util.Optional;
 import org.pcollections.HashTreePMap;

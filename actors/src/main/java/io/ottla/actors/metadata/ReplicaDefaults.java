@@ -1,6 +1,6 @@
 package io.ottla.actors.metadata;
 
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 
 /**
  * How many replicas a topic gets, and how many must be in sync, where nobody has said so (safety rules S1 and C7). Controller and leaders

@@ -3,7 +3,7 @@ package io.ottla.actors.node;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;

@@ -26,7 +26,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.storage.directory.LogDirectory;
 import java.time.Duration;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.TransactionGate;
 import io.ottla.actors.partition.state.mirror.Freeze;
-import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.fairness.LimitRefusals;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;

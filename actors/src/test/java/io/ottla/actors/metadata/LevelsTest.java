@@ -2,7 +2,7 @@ package io.ottla.actors.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

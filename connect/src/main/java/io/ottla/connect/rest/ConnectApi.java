@@ -5,7 +5,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import io.ottla.connect.node.ConnectNode;
 import io.ottla.connect.state.Target;
-import io.ottla.limits.AuditLog.Change;
+import io.ottla.limits.logging.AuditLog.Change;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.CallPool;
 import io.ottla.web.endpoint.Endpoint;

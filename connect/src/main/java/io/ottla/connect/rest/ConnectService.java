@@ -13,7 +13,7 @@ import io.ottla.connect.node.ConnectSettings;
 import io.ottla.connect.state.Standby;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.parts.NodeMirrors;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.Trouble;

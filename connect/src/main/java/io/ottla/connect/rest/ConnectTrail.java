@@ -2,8 +2,8 @@ package io.ottla.connect.rest;
 
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.limits.AuditLog;
-import io.ottla.limits.AuditLog.Change;
+import io.ottla.limits.logging.AuditLog;
+import io.ottla.limits.logging.AuditLog.Change;
 import io.ottla.web.Caller;
 import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;

@@ -1,8 +1,8 @@
 package io.ottla.coordinators.delivery;
 
 import io.ottla.coordinators.delivery.state.Selection;
-import io.ottla.limits.BatchRecords;
-import io.ottla.limits.OversizedRecord;
+import io.ottla.limits.records.BatchRecords;
+import io.ottla.limits.records.OversizedRecord;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.SlicedBatch;
 import java.nio.ByteBuffer;

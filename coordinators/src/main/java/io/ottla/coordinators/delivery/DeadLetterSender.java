@@ -7,7 +7,7 @@ import io.ottla.coordinators.delivery.state.LetterRules;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.SharePartition;
 import io.ottla.coordinators.delivery.state.Stall;
-import io.ottla.limits.LetterTopic;
+import io.ottla.limits.conventions.LetterTopic;
 import io.ottla.storage.LogView;
 import io.ottla.storage.disk.StorageException;
 import java.util.List;

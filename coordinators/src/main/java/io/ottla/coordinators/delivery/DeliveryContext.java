@@ -9,7 +9,7 @@ import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.LetterRules;
 import io.ottla.coordinators.share.ShareStates;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;

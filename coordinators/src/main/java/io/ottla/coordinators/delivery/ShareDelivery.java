@@ -15,7 +15,7 @@ import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.ShareStates;
 import io.ottla.coordinators.share.state.SharePartitionId;
-import io.ottla.limits.Shares;
+import io.ottla.limits.fairness.Shares;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

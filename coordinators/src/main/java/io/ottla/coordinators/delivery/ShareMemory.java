@@ -1,10 +1,10 @@
 package io.ottla.coordinators.delivery;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.Holder;
-import io.ottla.limits.LimitRefusals;
-import io.ottla.limits.Tally;
+import io.ottla.limits.fairness.LimitRefusals;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
+import io.ottla.limits.heap.Holder;
+import io.ottla.limits.heap.Tally;
 
 /** Charges share partitions and the partitions of share sessions to the heap's account. Thread-safe. */
 final class ShareMemory {

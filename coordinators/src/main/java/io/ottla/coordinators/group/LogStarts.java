@@ -4,7 +4,7 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.coordinators.group.state.OlderOffsets;
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

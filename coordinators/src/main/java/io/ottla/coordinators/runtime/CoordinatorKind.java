@@ -5,7 +5,7 @@ import io.ottla.coordinators.runtime.format.MalformedRecordException;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Entity;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.ClusterClock;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.EntityListing;
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.ottla.coordinators.runtime.state.Entity;
 import io.ottla.coordinators.runtime.state.EntityListing;
 import io.ottla.coordinators.runtime.state.IdleEntity;
 import io.ottla.coordinators.runtime.state.Outcome;
-import io.ottla.limits.Charge;
+import io.ottla.limits.heap.Charge;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

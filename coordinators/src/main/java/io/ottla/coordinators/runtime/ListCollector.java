@@ -2,8 +2,8 @@ package io.ottla.coordinators.runtime;
 
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.runtime.state.EntityListing;
-import io.ottla.limits.Allowance;
-import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.fairness.LimitRefusals;
+import io.ottla.limits.heap.Allowance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,10 +2,10 @@ package io.ottla.coordinators.runtime;
 
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.Holder;
-import io.ottla.limits.Tally;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
+import io.ottla.limits.heap.Holder;
+import io.ottla.limits.heap.Tally;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.ottla.coordinators.runtime;
 import akka.actor.typed.ActorRef;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
-import io.ottla.limits.Tally;
+import io.ottla.limits.heap.Tally;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

@@ -10,7 +10,7 @@ import io.ottla.coordinators.runtime.state.Entity;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.ShareState;
 import io.ottla.coordinators.share.state.StateCommand;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;

@@ -19,7 +19,7 @@ import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateCommand;
 import io.ottla.coordinators.share.state.StateRequest;
-import io.ottla.limits.AuditLog;
+import io.ottla.limits.logging.AuditLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -14,7 +14,7 @@ import io.ottla.coordinators.transaction.state.Transaction;
 import io.ottla.coordinators.transaction.state.TransactionCommand;
 import io.ottla.coordinators.transaction.state.TransactionLimits;
 import io.ottla.coordinators.transaction.state.TransactionRecord;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.LetterRules.Target;
-import io.ottla.limits.LetterTopic;
+import io.ottla.limits.conventions.LetterTopic;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

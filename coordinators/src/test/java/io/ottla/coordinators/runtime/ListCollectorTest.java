@@ -3,7 +3,7 @@ package io.ottla.coordinators.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.coordinators.runtime.state.EntityListing;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;

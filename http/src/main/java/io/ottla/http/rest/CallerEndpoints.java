@@ -6,7 +6,7 @@ import akka.actor.typed.DispatcherSelector;
 import io.ottla.http.rest.kafka.ClientPair;
 import io.ottla.http.rest.kafka.KafkaClients;
 import io.ottla.http.rest.kafka.ProducerBuffers;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import io.ottla.schemas.LruCache;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.Call;

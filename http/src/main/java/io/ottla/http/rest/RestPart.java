@@ -10,7 +10,7 @@ import io.ottla.http.rest.schema.RegistryFormats;
 import io.ottla.http.rest.settings.ProduceLimits;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.http.rest.settings.RestSettingsBuilder;
-import io.ottla.limits.ReadMemory;
+import io.ottla.limits.heap.ReadMemory;
 import io.ottla.parts.ContractPreview;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;

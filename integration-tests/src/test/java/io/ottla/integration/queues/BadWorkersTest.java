@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.ottla.admin.Settings;
 import io.ottla.integration.SmallClusters;
 import io.ottla.integration.rest.RestClient;
-import io.ottla.limits.RecordLimit;
+import io.ottla.limits.records.RecordLimit;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.ottla.integration.queues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.limits.LetterTopic;
+import io.ottla.limits.conventions.LetterTopic;
 import io.ottla.testkit.OttlaCluster;
 import java.io.IOException;
 import java.time.Duration;

@@ -385,7 +385,7 @@ class TopicContractsTest {
             assertThat(hostile.produce(RawProducer.values(Framing.withId(list, deep)))
                             .errorMessage())
                     .contains("levels deep");
-            byte[] huge = new byte[(int) io.ottla.limits.RecordLimit.inBatchOf(0) + 1];
+            byte[] huge = new byte[(int) io.ottla.limits.records.RecordLimit.inBatchOf(0) + 1];
             assertThat(hostile.send(MemoryRecords.withRecords(Compression.zstd().build(), RawProducer.values(huge)))
                             .receive()
                             .errorMessage())

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.clients.ClusterClients;
 import io.ottla.integration.SmallClusters;
-import io.ottla.limits.RecordLimit;
+import io.ottla.limits.records.RecordLimit;
 import io.ottla.testkit.OttlaCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static io.ottla.integration.rest.RestClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.limits.ReadMemory;
+import io.ottla.limits.heap.ReadMemory;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

@@ -11,7 +11,7 @@ import io.ottla.admin.Settings;
 import io.ottla.admin.topic.DeadLetterTopic;
 import io.ottla.clients.ClusterClients;
 import io.ottla.integration.SmallClusters;
-import io.ottla.limits.LetterTopic;
+import io.ottla.limits.conventions.LetterTopic;
 import io.ottla.testkit.OttlaCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

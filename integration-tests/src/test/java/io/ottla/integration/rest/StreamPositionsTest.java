@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.testkit.OttlaCluster;
 import java.io.UncheckedIOException;
 import java.time.Duration;

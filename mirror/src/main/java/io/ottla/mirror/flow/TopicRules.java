@@ -1,6 +1,6 @@
 package io.ottla.mirror.flow;
 
-import io.ottla.limits.ContractSettings;
+import io.ottla.limits.conventions.ContractSettings;
 import io.ottla.mirror.flow.progress.PartitionProgress;
 import io.ottla.mirror.flow.settings.FlowSettings;
 import io.ottla.mirror.flow.settings.Plugins;

@@ -1,6 +1,6 @@
 package io.ottla.clients;
 
-import io.ottla.limits.LineLimit;
+import io.ottla.limits.logging.LineLimit;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;

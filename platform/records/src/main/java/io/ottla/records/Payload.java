@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.ottla.limits.OversizedRecord;
+import io.ottla.limits.records.OversizedRecord;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.PlainCodec;

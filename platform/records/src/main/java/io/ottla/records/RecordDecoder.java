@@ -1,6 +1,6 @@
 package io.ottla.records;
 
-import io.ottla.limits.OversizedRecord;
+import io.ottla.limits.records.OversizedRecord;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.DecodedSize;
 import io.ottla.records.codec.DescribedMessage;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
-import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.fairness.LimitRefusals;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.TooLargeData;

@@ -1,7 +1,7 @@
 package io.ottla.web;
 
 import akka.io.Inet;
-import io.ottla.limits.Shares;
+import io.ottla.limits.fairness.Shares;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,9 +1,9 @@
 package io.ottla.web;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.RateLimitedLog;
-import io.ottla.limits.WorkMeters;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
+import io.ottla.limits.heap.WorkMeters;
+import io.ottla.limits.logging.RateLimitedLog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

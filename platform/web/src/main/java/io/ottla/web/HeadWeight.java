@@ -1,6 +1,6 @@
 package io.ottla.web;
 
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import java.util.BitSet;
 import java.util.concurrent.ThreadLocalRandom;
 

@@ -1,6 +1,6 @@
 package io.ottla.web;
 
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 
 /** The heap that callers can make a node's HTTP ports hold. All ports of a node share one. Thread-safe. */
 public final class HttpMemory {

@@ -2,7 +2,7 @@ package io.ottla.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import io.ottla.web.Footprint.Role;
 import java.net.InetAddress;
 import java.util.ArrayList;

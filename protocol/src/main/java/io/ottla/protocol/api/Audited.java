@@ -2,8 +2,8 @@ package io.ottla.protocol.api;
 
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.reply.Reply;
-import io.ottla.limits.AuditLog;
-import io.ottla.limits.AuditLog.Change;
+import io.ottla.limits.logging.AuditLog;
+import io.ottla.limits.logging.AuditLog.Change;
 import io.ottla.protocol.Broker;
 import java.util.Collection;
 import java.util.HashMap;

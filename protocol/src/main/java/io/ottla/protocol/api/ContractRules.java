@@ -1,8 +1,8 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.limits.Capability;
-import io.ottla.limits.ContractSettings;
+import io.ottla.limits.conventions.ContractSettings;
+import io.ottla.limits.level.Capability;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Topic;

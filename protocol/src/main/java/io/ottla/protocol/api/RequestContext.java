@@ -1,7 +1,7 @@
 package io.ottla.protocol.api;
 
 import io.ottla.actors.access.Caller;
-import io.ottla.limits.AuditLog;
+import io.ottla.limits.logging.AuditLog;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.outbound.connection.Tickets;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;

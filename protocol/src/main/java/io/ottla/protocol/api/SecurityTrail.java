@@ -1,6 +1,6 @@
 package io.ottla.protocol.api;
 
-import io.ottla.limits.AuditLog.Change;
+import io.ottla.limits.logging.AuditLog.Change;
 import io.ottla.protocol.OwnField;
 import java.util.HashSet;
 import java.util.Iterator;

@@ -3,7 +3,7 @@ package io.ottla.protocol.api;
 import io.ottla.actors.config.catalogue.Catalogue;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.metadata.Links;
-import io.ottla.limits.AuditLog.Change;
+import io.ottla.limits.logging.AuditLog.Change;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;

@@ -1,6 +1,6 @@
 package io.ottla.protocol.api;
 
-import io.ottla.limits.AuditLog.Change;
+import io.ottla.limits.logging.AuditLog.Change;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

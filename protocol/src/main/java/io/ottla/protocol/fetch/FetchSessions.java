@@ -1,8 +1,8 @@
 package io.ottla.protocol.fetch;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.WorkMeters;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
+import io.ottla.limits.heap.WorkMeters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

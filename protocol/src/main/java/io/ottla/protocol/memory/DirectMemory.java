@@ -1,7 +1,7 @@
 package io.ottla.protocol.memory;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 import java.lang.management.ManagementFactory;
 
 /**

@@ -9,7 +9,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.node.vitals.StallDetector;
-import io.ottla.limits.RateLimitedLog;
+import io.ottla.limits.logging.RateLimitedLog;
 import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.metrics.RequestMetrics;

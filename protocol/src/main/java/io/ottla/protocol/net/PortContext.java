@@ -1,7 +1,7 @@
 package io.ottla.protocol.net;
 
 import io.ottla.actors.node.vitals.StallDetector;
-import io.ottla.limits.RateLimitedLog;
+import io.ottla.limits.logging.RateLimitedLog;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.frames.RequestParser;
 import io.ottla.protocol.net.memory.RequestBudgets;

@@ -2,10 +2,10 @@ package io.ottla.protocol.net;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.RateLimitedLog;
-import io.ottla.limits.WorkMeters;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
+import io.ottla.limits.heap.WorkMeters;
+import io.ottla.limits.logging.RateLimitedLog;
 import io.ottla.protocol.listener.ListenerSecurity;
 import io.ottla.protocol.net.frames.LoginFrames;
 import io.ottla.protocol.net.memory.RequestMemory;

@@ -6,7 +6,7 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
-import io.ottla.limits.ByteMeters;
+import io.ottla.limits.fairness.ByteMeters;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;

@@ -1,7 +1,7 @@
 package io.ottla.protocol.quota;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.ottla.protocol.sasl;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

@@ -7,7 +7,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.node.vitals.StallDetector;
-import io.ottla.limits.RateLimitedLog;
+import io.ottla.limits.logging.RateLimitedLog;
 import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.frames.RequestParser;

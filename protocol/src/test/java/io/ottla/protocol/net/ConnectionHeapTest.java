@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import io.ottla.protocol.net.frames.RequestReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

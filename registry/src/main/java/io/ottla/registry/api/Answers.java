@@ -2,8 +2,8 @@ package io.ottla.registry.api;
 
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.limits.LimitRefusals;
-import io.ottla.limits.Turns;
+import io.ottla.limits.fairness.LimitRefusals;
+import io.ottla.limits.fairness.Turns;
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.SubjectLanes;
 import io.ottla.registry.state.Decision;

@@ -3,7 +3,7 @@ package io.ottla.registry.api;
 import static org.apache.kafka.common.config.ConfigDef.Importance.MEDIUM;
 import static org.apache.kafka.common.config.ConfigDef.Type.INT;
 
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;

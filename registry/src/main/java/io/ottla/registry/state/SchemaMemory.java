@@ -1,9 +1,9 @@
 package io.ottla.registry.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapBytes;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapBytes;
+import io.ottla.limits.heap.HeapShare;
 import io.ottla.schemas.LruCache;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.Reference;

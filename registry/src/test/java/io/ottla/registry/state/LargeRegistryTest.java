@@ -3,7 +3,7 @@ package io.ottla.registry.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 import io.ottla.schemas.Reference;
 import io.ottla.schemas.SchemaType;
 import java.lang.management.ManagementFactory;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
 import io.ottla.schemas.Reference;
 import io.ottla.schemas.SchemaType;
 import java.util.List;

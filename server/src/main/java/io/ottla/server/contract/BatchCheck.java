@@ -1,10 +1,10 @@
 package io.ottla.server.contract;
 
 import io.ottla.actors.time.Uptime;
-import io.ottla.limits.BatchRecords;
-import io.ottla.limits.ContractSettings;
-import io.ottla.limits.ReadMemory;
-import io.ottla.limits.RecordLimit;
+import io.ottla.limits.conventions.ContractSettings;
+import io.ottla.limits.heap.ReadMemory;
+import io.ottla.limits.records.BatchRecords;
+import io.ottla.limits.records.RecordLimit;
 import io.ottla.parts.ContractCounts;
 import io.ottla.protocol.api.records.Contracts;
 import io.ottla.protocol.api.records.Contracts.Verdict;

@@ -1,9 +1,9 @@
 package io.ottla.server.contract;
 
 import io.ottla.actors.time.Uptime;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.ReadMemory;
-import io.ottla.limits.Turns;
+import io.ottla.limits.fairness.Turns;
+import io.ottla.limits.heap.HeapShare;
+import io.ottla.limits.heap.ReadMemory;
 import io.ottla.parts.ContractCounts;
 import io.ottla.protocol.api.ClientConnection;
 import io.ottla.protocol.api.records.Contracts;

@@ -3,7 +3,7 @@ package io.ottla.server.contract;
 import akka.actor.Cancellable;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.limits.ContractSettings;
+import io.ottla.limits.conventions.ContractSettings;
 import io.ottla.parts.ContractCounts;
 import io.ottla.parts.ContractPreview;
 import io.ottla.parts.PartContext;

@@ -5,7 +5,7 @@ import io.ottla.actors.controller.client.ControllerClient;
 import io.ottla.actors.journal.DurableFile;
 import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.actors.remote.Cbor;
-import io.ottla.limits.AuditLog;
+import io.ottla.limits.logging.AuditLog;
 import io.ottla.server.lifecycle.Awaits;
 import io.ottla.server.lifecycle.StartFailure;
 import io.ottla.storage.disk.Disk;

@@ -4,7 +4,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.keys.Identity;
-import io.ottla.limits.AuditLog;
+import io.ottla.limits.logging.AuditLog;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.outbound.connection.ClusterEngines;

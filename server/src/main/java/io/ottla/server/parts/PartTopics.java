@@ -10,7 +10,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.balance.BalanceOrder;
-import io.ottla.limits.RateLimitedLog;
+import io.ottla.limits.logging.RateLimitedLog;
 import io.ottla.protocol.Broker;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.ottla.server.security;
 
 import io.ottla.keys.Identity;
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.RateLimitedLog;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
+import io.ottla.limits.logging.RateLimitedLog;
 import io.ottla.protocol.metrics.AuthenticationMetrics;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.LoginChecks;

@@ -6,7 +6,7 @@ import io.ottla.coordinators.group.state.GroupListing;
 import io.ottla.coordinators.group.state.GroupPhase;
 import io.ottla.coordinators.group.state.consumer.ConsumerPhase;
 import io.ottla.coordinators.share.state.Drops;
-import io.ottla.limits.Allowance;
+import io.ottla.limits.heap.Allowance;
 import io.ottla.protocol.Broker;
 import io.ottla.server.stats.GroupQuery.Position;
 import io.ottla.web.metrics.BrokerStats.GroupCounts;

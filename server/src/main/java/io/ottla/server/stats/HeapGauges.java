@@ -1,7 +1,7 @@
 package io.ottla.server.stats;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;

@@ -1,6 +1,6 @@
 package io.ottla.server.stats;
 
-import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.fairness.LimitRefusals;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.server.security.HttpLogins;
 import io.ottla.web.HttpMemory;

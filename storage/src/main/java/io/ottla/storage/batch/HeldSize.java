@@ -1,6 +1,6 @@
 package io.ottla.storage.batch;
 
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 
 /**
  * Estimates the heap that a batch takes when all its records are held as objects, as when a marker is parsed (safety rule X1). A compressed

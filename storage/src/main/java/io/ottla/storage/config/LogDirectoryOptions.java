@@ -1,6 +1,6 @@
 package io.ottla.storage.config;
 
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 
 /**
  * Settings of a log directory.

@@ -1,7 +1,7 @@
 package io.ottla.storage.disk;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 import java.lang.management.ManagementFactory;
 import java.lang.management.PlatformManagedObject;
 import java.util.concurrent.atomic.AtomicLong;

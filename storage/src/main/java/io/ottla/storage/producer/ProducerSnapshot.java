@@ -1,6 +1,6 @@
 package io.ottla.storage.producer;
 
-import io.ottla.limits.CompactTable;
+import io.ottla.limits.heap.CompactTable;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Optional;

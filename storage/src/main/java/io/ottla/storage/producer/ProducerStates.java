@@ -1,6 +1,6 @@
 package io.ottla.storage.producer;
 
-import io.ottla.limits.CompactTable;
+import io.ottla.limits.heap.CompactTable;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.producer.SequenceCheck.Accepted;

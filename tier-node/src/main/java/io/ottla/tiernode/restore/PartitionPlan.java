@@ -5,7 +5,7 @@ import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.metadata.tier.Tombstone;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.storage.segment.PartitionFolder;
 import io.ottla.tier.format.Stamp;
 import io.ottla.tier.format.TopicFacts;

@@ -1,8 +1,8 @@
 package io.ottla.tier.read;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.WorkMeters;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
+import io.ottla.limits.heap.WorkMeters;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
 import java.util.HashSet;

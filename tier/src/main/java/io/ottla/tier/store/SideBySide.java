@@ -1,6 +1,6 @@
 package io.ottla.tier.store;
 
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;

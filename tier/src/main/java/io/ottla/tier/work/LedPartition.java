@@ -3,7 +3,7 @@ package io.ottla.tier.work;
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.PartitionHandle;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.storage.LocalSegment;
 import io.ottla.storage.LogView;
 import io.ottla.storage.disk.StorageException;

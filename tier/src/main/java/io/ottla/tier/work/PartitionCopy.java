@@ -4,7 +4,7 @@ import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.storage.LogView;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.StorageException;

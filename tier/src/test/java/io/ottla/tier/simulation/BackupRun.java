@@ -18,7 +18,7 @@ import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.metadata.tier.Tombstone;
 import io.ottla.actors.metadata.tier.TopicBackup;
 import io.ottla.actors.partition.AppendReply;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.storage.LogView;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.producer.ProducerStateSummary;

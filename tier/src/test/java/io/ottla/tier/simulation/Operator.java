@@ -10,7 +10,7 @@ import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.storage.simulated.InMemoryDisk;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.restore.FoundPartition;

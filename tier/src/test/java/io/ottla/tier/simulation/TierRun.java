@@ -5,7 +5,7 @@ import static io.ottla.tier.simulation.Invariant.T14_RESTORES_ARE_WHOLE;
 
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

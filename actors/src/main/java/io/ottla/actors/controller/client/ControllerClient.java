@@ -8,7 +8,7 @@ import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.controller.state.ElectionDecisions;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.security.SecurityEvent;
-import io.ottla.limits.AuditLog;
+import io.ottla.limits.logging.AuditLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

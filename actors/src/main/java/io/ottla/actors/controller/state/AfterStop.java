@@ -4,7 +4,7 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Recoveries;
 import io.ottla.actors.metadata.Stops;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

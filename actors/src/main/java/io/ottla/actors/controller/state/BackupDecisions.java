@@ -17,7 +17,7 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.metadata.tier.Tombstone;
 import io.ottla.actors.metadata.tier.TopicBackup;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

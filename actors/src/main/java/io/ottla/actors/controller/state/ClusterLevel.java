@@ -5,7 +5,7 @@ import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -16,7 +16,7 @@ import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.Recoveries;
 import io.ottla.actors.metadata.ReplicaDefaults;
 import io.ottla.actors.metadata.TopicImage;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.ottla.actors.metadata.security.SecurityEvent.CredentialChanged;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.SecurityReplay;
 import io.ottla.actors.metadata.security.UserRules;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.ottla.actors.membership.state;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.remote.NodeAddress;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;

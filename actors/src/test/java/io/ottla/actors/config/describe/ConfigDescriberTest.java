@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.KafkaTables;
 import io.ottla.actors.metadata.ConfigResource;
-import io.ottla.limits.ContractSettings;
+import io.ottla.limits.conventions.ContractSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

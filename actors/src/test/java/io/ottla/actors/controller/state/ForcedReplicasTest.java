@@ -7,7 +7,7 @@ import io.ottla.actors.controller.Controller.ForcedLogs;
 import io.ottla.actors.controller.Controller.RegisterBroker;
 import io.ottla.actors.controller.LogHistory;
 import io.ottla.actors.metadata.MetadataImageCodec;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -2,7 +2,7 @@ package io.ottla.actors.simulation.cluster;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ottla.actors.controller.Controller;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.remote.NodeAddress;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

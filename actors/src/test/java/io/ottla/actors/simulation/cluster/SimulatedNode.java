@@ -15,7 +15,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.Brokers;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.storage.LogContext;
 import io.ottla.storage.config.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;

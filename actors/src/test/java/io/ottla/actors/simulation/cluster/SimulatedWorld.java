@@ -3,7 +3,7 @@ package io.ottla.actors.simulation.cluster;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.simulation.SimulatedNetwork;
 import io.ottla.actors.simulation.SimulatedTime;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.ottla.coordinators.delivery.state;
 
-import io.ottla.limits.LetterTopic;
+import io.ottla.limits.conventions.LetterTopic;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.ottla.coordinators.delivery.state;
 
-import io.ottla.limits.LetterTopic;
+import io.ottla.limits.conventions.LetterTopic;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -13,7 +13,7 @@ import io.ottla.coordinators.runtime.state.Entity;
 import io.ottla.coordinators.runtime.state.IdleEntity;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
-import io.ottla.limits.HeapBytes;
+import io.ottla.limits.heap.HeapBytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.ottla.coordinators.group.state;
 
-import io.ottla.limits.CompactTable;
-import io.ottla.limits.HeapBytes;
+import io.ottla.limits.heap.CompactTable;
+import io.ottla.limits.heap.HeapBytes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -6,7 +6,7 @@ import io.ottla.coordinators.group.state.share.ShareRecord;
 import io.ottla.coordinators.group.state.streams.StreamsRecord;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
-import io.ottla.limits.HeapBytes;
+import io.ottla.limits.heap.HeapBytes;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.ottla.http.rest.format;
 import akka.util.ByteString;
 import io.ottla.http.rest.format.ChosenFormats.Chosen;
 import io.ottla.http.rest.format.SchemaFormats.Written;
-import io.ottla.limits.OversizedRecord;
+import io.ottla.limits.records.OversizedRecord;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.TooLargeData;
 import io.ottla.web.endpoint.HttpError;

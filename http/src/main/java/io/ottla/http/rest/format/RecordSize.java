@@ -1,6 +1,6 @@
 package io.ottla.http.rest.format;
 
-import io.ottla.limits.RecordLimit;
+import io.ottla.limits.records.RecordLimit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 

@@ -1,6 +1,6 @@
 package io.ottla.http.rest.kafka;
 
-import io.ottla.limits.Lanes;
+import io.ottla.limits.fairness.Lanes;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**

@@ -1,7 +1,7 @@
 package io.ottla.http.rest.kafka;
 
-import io.ottla.limits.Shares;
-import io.ottla.limits.Turns;
+import io.ottla.limits.fairness.Shares;
+import io.ottla.limits.fairness.Turns;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

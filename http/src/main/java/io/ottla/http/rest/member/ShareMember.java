@@ -8,7 +8,7 @@ import io.ottla.http.rest.queue.NamedMember;
 import io.ottla.http.rest.queue.NamedMember.Held;
 import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.settings.RestSettings;
-import io.ottla.limits.ReadMemory;
+import io.ottla.limits.heap.ReadMemory;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.queue.state.Leases.Place;
-import io.ottla.limits.BatchRecords;
+import io.ottla.limits.records.BatchRecords;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -57,7 +57,7 @@ final class AcquiredRecords implements AutoCloseable {
 
     /**
      * The next record, or null after the last. Throws a {@link KafkaException} if a batch is damaged, and the next
-     * call then goes on after that batch. An {@link io.ottla.limits.OversizedRecord} stands for a record that is too large.
+     * call then goes on after that batch. An {@link io.ottla.limits.records.OversizedRecord} stands for a record that is too large.
      */
     @Nullable
     ConsumerRecord<byte[], byte[]> next() {

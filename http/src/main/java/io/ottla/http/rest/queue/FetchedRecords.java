@@ -1,7 +1,7 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.queue.state.Leases.Place;
-import io.ottla.limits.OversizedRecord;
+import io.ottla.limits.records.OversizedRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -2,8 +2,8 @@ package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.format.LeasedRecord;
 import io.ottla.http.rest.settings.RestSettings;
-import io.ottla.limits.LimitRefusals;
-import io.ottla.limits.Shares;
+import io.ottla.limits.fairness.LimitRefusals;
+import io.ottla.limits.fairness.Shares;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.CallPool;
 import io.ottla.web.endpoint.HttpError;

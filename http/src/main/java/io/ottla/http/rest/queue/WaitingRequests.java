@@ -1,6 +1,6 @@
 package io.ottla.http.rest.queue;
 
-import io.ottla.limits.RateLimitedLog;
+import io.ottla.limits.logging.RateLimitedLog;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

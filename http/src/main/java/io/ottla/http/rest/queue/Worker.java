@@ -1,6 +1,6 @@
 package io.ottla.http.rest.queue;
 
-import io.ottla.limits.ReadMemory;
+import io.ottla.limits.heap.ReadMemory;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.ottla.http.rest.search;
 
 import io.ottla.clients.read.RecordReader;
-import io.ottla.limits.LimitRefusals;
-import io.ottla.limits.ReadMemory;
+import io.ottla.limits.fairness.LimitRefusals;
+import io.ottla.limits.heap.ReadMemory;
 import io.ottla.records.search.Range;
 import io.ottla.records.search.RangeReader;
 import io.ottla.web.endpoint.HttpError;

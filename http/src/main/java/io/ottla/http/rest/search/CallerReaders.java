@@ -5,7 +5,7 @@ import akka.actor.typed.DispatcherSelector;
 import io.ottla.clients.ClusterClients;
 import io.ottla.clients.read.FetchingReader;
 import io.ottla.clients.read.RecordReader;
-import io.ottla.limits.ReadMemory;
+import io.ottla.limits.heap.ReadMemory;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.Call;
 import java.util.concurrent.CompletableFuture;

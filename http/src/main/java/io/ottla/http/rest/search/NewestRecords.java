@@ -14,7 +14,7 @@ import io.ottla.http.rest.stream.ReadQuery;
 import io.ottla.http.rest.stream.position.Position;
 import io.ottla.http.rest.stream.position.PositionReader;
 import io.ottla.http.rest.stream.position.TopicBounds;
-import io.ottla.limits.OversizedRecord;
+import io.ottla.limits.records.OversizedRecord;
 import io.ottla.records.search.Range;
 import io.ottla.records.search.TopicSearch;
 import io.ottla.web.Json;

@@ -2,10 +2,10 @@ package io.ottla.http.rest.settings;
 
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.clients.ClusterClients;
-import io.ottla.limits.ByteMeters;
-import io.ottla.limits.Capability;
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.ReadMemory;
+import io.ottla.limits.fairness.ByteMeters;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.ReadMemory;
+import io.ottla.limits.level.Capability;
 import io.ottla.web.peer.PeerNodes;
 import java.time.Duration;
 import java.util.Optional;

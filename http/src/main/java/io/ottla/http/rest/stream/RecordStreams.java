@@ -14,7 +14,7 @@ import io.ottla.http.rest.stream.position.Position;
 import io.ottla.http.rest.stream.position.StartPlan;
 import io.ottla.http.rest.stream.position.StreamStart;
 import io.ottla.http.rest.stream.position.TopicBounds;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;

@@ -4,7 +4,7 @@ import akka.NotUsed;
 import akka.actor.typed.DispatcherSelector;
 import akka.stream.javadsl.Flow;
 import io.ottla.http.rest.format.ChosenFormats;
-import io.ottla.limits.Turns;
+import io.ottla.limits.fairness.Turns;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.Call;
 import java.util.concurrent.CompletableFuture;

@@ -11,7 +11,7 @@ import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.format.SchemaFormats.Written;
 import io.ottla.http.rest.member.MemberConsumer;
 import io.ottla.http.rest.member.Receipt;
-import io.ottla.limits.OversizedRecord;
+import io.ottla.limits.records.OversizedRecord;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.http.rest.kafka.KafkaClients;
 import io.ottla.http.rest.kafka.KafkaFailures;
-import io.ottla.limits.ReadMemory;
+import io.ottla.limits.heap.ReadMemory;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Handler;

@@ -4,7 +4,7 @@ import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.admin.group.QueueCounts;
-import io.ottla.limits.LetterTopic;
+import io.ottla.limits.conventions.LetterTopic;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;

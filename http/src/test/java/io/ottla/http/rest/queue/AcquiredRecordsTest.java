@@ -3,8 +3,8 @@ package io.ottla.http.rest.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.limits.OversizedRecord;
-import io.ottla.limits.RecordLimit;
+import io.ottla.limits.records.OversizedRecord;
+import io.ottla.limits.records.RecordLimit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

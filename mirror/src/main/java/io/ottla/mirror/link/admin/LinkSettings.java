@@ -1,6 +1,6 @@
 package io.ottla.mirror.link.admin;
 
-import io.ottla.limits.ContractSettings;
+import io.ottla.limits.conventions.ContractSettings;
 import io.ottla.parts.stall.StallRule;
 import java.time.Duration;
 import java.time.Instant;

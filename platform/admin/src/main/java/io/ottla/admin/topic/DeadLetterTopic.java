@@ -2,7 +2,7 @@ package io.ottla.admin.topic;
 
 import io.ottla.admin.Settings;
 import io.ottla.clients.KafkaResults;
-import io.ottla.limits.LetterTopic;
+import io.ottla.limits.conventions.LetterTopic;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

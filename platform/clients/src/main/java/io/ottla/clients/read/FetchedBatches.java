@@ -1,6 +1,6 @@
 package io.ottla.clients.read;
 
-import io.ottla.limits.BatchRecords;
+import io.ottla.limits.records.BatchRecords;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashSet;

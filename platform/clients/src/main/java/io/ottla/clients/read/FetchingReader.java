@@ -1,8 +1,8 @@
 package io.ottla.clients.read;
 
 import io.ottla.clients.BrokerConnections;
-import io.ottla.limits.BatchRecords;
-import io.ottla.limits.RecordLimit;
+import io.ottla.limits.records.BatchRecords;
+import io.ottla.limits.records.RecordLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.ottla.records.codec;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
 import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.LruCache;
 import io.ottla.schemas.NamedSchema;

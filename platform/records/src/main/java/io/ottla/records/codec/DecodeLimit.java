@@ -1,7 +1,7 @@
 package io.ottla.records.codec;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
 
 /**
  * What one key or value may become when it is decoded (safety rule X1). The limit holds for its values in memory, and again for its text.

@@ -2,7 +2,7 @@ package io.ottla.records.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.fairness.LimitRefusals;
 import java.io.IOException;
 import java.io.Writer;
 

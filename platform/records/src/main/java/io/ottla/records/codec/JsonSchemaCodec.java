@@ -2,7 +2,7 @@ package io.ottla.records.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.Steps;

@@ -1,6 +1,6 @@
 package io.ottla.records.contract;
 
-import io.ottla.limits.ContractSettings;
+import io.ottla.limits.conventions.ContractSettings;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

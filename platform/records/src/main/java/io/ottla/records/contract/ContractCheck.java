@@ -1,7 +1,7 @@
 package io.ottla.records.contract;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.limits.OversizedRecord;
+import io.ottla.limits.records.OversizedRecord;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.SchemaCatalog.Entry;
 import io.ottla.records.SchemaCatalog.Version;

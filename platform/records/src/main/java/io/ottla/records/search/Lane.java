@@ -1,6 +1,6 @@
 package io.ottla.records.search;
 
-import io.ottla.limits.RecordLimit;
+import io.ottla.limits.records.RecordLimit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;

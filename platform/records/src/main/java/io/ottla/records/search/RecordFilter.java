@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.ottla.limits.OversizedRecord;
+import io.ottla.limits.records.OversizedRecord;
 import io.ottla.records.Payload;
 import io.ottla.records.RecordDecoder;
 import io.ottla.records.SchemaCatalog;

@@ -1,6 +1,6 @@
 package io.ottla.records.search;
 
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

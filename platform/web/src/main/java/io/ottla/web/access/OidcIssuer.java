@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.ottla.limits.AuditLog;
-import io.ottla.limits.RateLimitedLog;
+import io.ottla.limits.logging.AuditLog;
+import io.ottla.limits.logging.RateLimitedLog;
 import io.ottla.text.TextSource;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;

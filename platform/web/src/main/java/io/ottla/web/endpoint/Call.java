@@ -9,7 +9,7 @@ import akka.http.javadsl.model.MediaType;
 import akka.http.javadsl.model.headers.Accept;
 import akka.http.scaladsl.model.EntityStreamSizeException;
 import akka.util.ByteString;
-import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.fairness.LimitRefusals;
 import io.ottla.web.AkkaStages;
 import io.ottla.web.Caller;
 import io.ottla.web.Exchange;

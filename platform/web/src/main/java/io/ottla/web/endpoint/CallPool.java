@@ -1,8 +1,8 @@
 package io.ottla.web.endpoint;
 
-import io.ottla.limits.LimitRefusals;
-import io.ottla.limits.Shares;
-import io.ottla.limits.Turns;
+import io.ottla.limits.fairness.LimitRefusals;
+import io.ottla.limits.fairness.Shares;
+import io.ottla.limits.fairness.Turns;
 import io.ottla.web.Caller;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -11,7 +11,7 @@ import akka.http.javadsl.server.Rejection;
 import akka.http.javadsl.server.Rejections;
 import akka.http.javadsl.server.Route;
 import io.ottla.keys.Identity;
-import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.fairness.LimitRefusals;
 import io.ottla.web.Caller;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.ottla.web.endpoint;
 
 import akka.util.ByteString;
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import io.ottla.web.JsonStrings;
 
 /** Bounds the tree that a JSON body would become, before it is parsed. Two bytes of text can take a hundred on the heap. */

@@ -1,9 +1,9 @@
 package io.ottla.web.endpoint;
 
 import akka.util.ByteString;
-import io.ottla.limits.Allowance;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.fairness.LimitRefusals;
+import io.ottla.limits.heap.Allowance;
+import io.ottla.limits.heap.HeapShare;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

@@ -8,7 +8,7 @@ import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.ConfigResult;
 import io.ottla.actors.controller.Controller.ConfigsAltered;
 import io.ottla.actors.metadata.ConfigResource;
-import io.ottla.limits.ContractSettings;
+import io.ottla.limits.conventions.ContractSettings;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.ContractSchemas;

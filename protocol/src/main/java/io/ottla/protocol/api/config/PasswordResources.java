@@ -2,7 +2,7 @@ package io.ottla.protocol.api.config;
 
 import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.actors.metadata.security.ScramKeys;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.protocol.api.ClusterView;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.protocol.Errors;

@@ -12,7 +12,7 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.reply.Reply;
-import io.ottla.limits.ContractSettings;
+import io.ottla.limits.conventions.ContractSettings;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.OwnField;
 import io.ottla.protocol.api.ApiHandler;

@@ -7,7 +7,7 @@ import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.UserRules;
 import io.ottla.actors.reply.Reply;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;

@@ -4,7 +4,7 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.Controller.TopicResult;
 import io.ottla.actors.controller.Controller.TopicsChanged;
-import io.ottla.limits.RateLimitedLog;
+import io.ottla.limits.logging.RateLimitedLog;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.LaterReply;

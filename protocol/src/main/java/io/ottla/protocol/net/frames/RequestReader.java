@@ -1,6 +1,6 @@
 package io.ottla.protocol.net.frames;
 
-import io.ottla.limits.HeapShare;
+import io.ottla.limits.heap.HeapShare;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongConsumer;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.admin.Times;
-import io.ottla.limits.ContractSettings;
+import io.ottla.limits.conventions.ContractSettings;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.contract.Breach;

@@ -2,7 +2,7 @@ package io.ottla.server.cli.topic;
 
 import io.ottla.admin.topic.TopicPurpose;
 import io.ottla.admin.topic.TopicUse;
-import io.ottla.limits.ContractSettings;
+import io.ottla.limits.conventions.ContractSettings;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Present;

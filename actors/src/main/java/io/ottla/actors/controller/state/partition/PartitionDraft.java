@@ -9,7 +9,7 @@ import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.ReplicaDefaults;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
-import io.ottla.limits.Capability;
+import io.ottla.limits.level.Capability;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

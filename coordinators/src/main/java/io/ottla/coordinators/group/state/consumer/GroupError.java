@@ -1,6 +1,6 @@
 package io.ottla.coordinators.group.state.consumer;
 
-import io.ottla.limits.HeapAccount;
+import io.ottla.limits.heap.HeapAccount;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 

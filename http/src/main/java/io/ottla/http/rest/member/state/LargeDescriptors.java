@@ -1,8 +1,8 @@
 package io.ottla.http.rest.member.state;
 
-import io.ottla.limits.HeapAccount;
-import io.ottla.limits.HeapShare;
-import io.ottla.limits.Shares;
+import io.ottla.limits.fairness.Shares;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
 import java.util.HashMap;
 import java.util.Map;
 

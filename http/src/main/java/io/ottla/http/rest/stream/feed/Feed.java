@@ -2,10 +2,10 @@ package io.ottla.http.rest.stream.feed;
 
 import io.ottla.http.rest.format.RecordSize;
 import io.ottla.http.rest.format.SharedRecord;
-import io.ottla.limits.ByteMeters;
-import io.ottla.limits.OversizedRecord;
-import io.ottla.limits.ReadMemory;
-import io.ottla.limits.RecordLimit;
+import io.ottla.limits.fairness.ByteMeters;
+import io.ottla.limits.heap.ReadMemory;
+import io.ottla.limits.records.OversizedRecord;
+import io.ottla.limits.records.RecordLimit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

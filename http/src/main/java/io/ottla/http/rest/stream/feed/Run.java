@@ -2,7 +2,7 @@ package io.ottla.http.rest.stream.feed;
 
 import io.ottla.clients.read.RecordReader;
 import io.ottla.http.rest.format.SharedRecord;
-import io.ottla.limits.RecordLimit;
+import io.ottla.limits.records.RecordLimit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

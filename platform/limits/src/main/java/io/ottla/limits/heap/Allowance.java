@@ -1,0 +1,31 @@
+package io.ottla.limits.heap;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A share of work whose bytes are taken before they are allocated, and given back afterwards. Thread-safe. */
+public final class Allowance {
+    /** The lists of groups, offsets and transactional ids. */
+    public static final Allowance LISTS = new Allowance(HeapShare.LISTS, HeapShare.LISTS.bytes());
+
+    private final AtomicLong taken = new AtomicLong();
+    private final WorkMeters.Meter<?> meter;
+
+    /** Nothing is taken yet. */
+    public Allowance(HeapShare share, long mostBytes) {
+        this.meter = HeapAccount.OF_PROCESS.work().meter(share, mostBytes, taken, AtomicLong::get);
+    }
+
+    /** Takes the bytes if there is room for them. */
+    public boolean tryTake(long bytes) {
+        boolean fits = meter.allows(taken.addAndGet(bytes));
+        if (!fits) {
+            giveBack(bytes);
+        }
+        return fits;
+    }
+
+    /** Ends the use of bytes that were taken. */
+    public void giveBack(long bytes) {
+        taken.addAndGet(-bytes);
+    }
+}

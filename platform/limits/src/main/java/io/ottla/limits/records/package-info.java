@@ -1,0 +1,5 @@
+/** Decompresses records within a bound on their size. */
+@NullMarked
+package io.ottla.limits.records;
+
+import org.jspecify.annotations.NullMarked;
