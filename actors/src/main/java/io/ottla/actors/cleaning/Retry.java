@@ -1,6 +1,6 @@
 package io.ottla.actors.cleaning;
 
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package io.ottla.actors.partition;
 
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import io.ottla.storage.disk.DiskErrors;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

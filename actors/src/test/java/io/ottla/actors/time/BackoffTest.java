@@ -2,6 +2,7 @@ package io.ottla.actors.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.limits.retry.Backoff;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 

@@ -74,7 +74,7 @@ public final class Tiered {
         long records = 1024L * (mebibytes - SEGMENT_MIB);
         String tail = cluster.clients().create(Clients.topic("tail", 1, 1));
         Machine.sync();
-        try (TailReader reader = new TailReader(cluster.clients(), tail)) {
+        try (LatencyProbe reader = new LatencyProbe(cluster.clients(), tail)) {
             WarmUp.run(
                     run,
                     recorder,

@@ -1,7 +1,7 @@
 package io.ottla.connect.login;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.clients.Backoff;
+import io.ottla.clients.RetryPauses;
 import io.ottla.parts.worker.ChildJvm;
 import io.ottla.parts.worker.PipeMessage;
 import io.ottla.parts.worker.Threads;
@@ -37,7 +37,7 @@ public final class DelegatedLogin implements AutoCloseable {
     private final String id = UUID.randomUUID().toString();
     private final LoginMessage.Start start;
     private final ChildJvm.Command command;
-    private final Backoff restarts = new Backoff(1_000, 60_000);
+    private final RetryPauses restarts = new RetryPauses(1_000, 60_000);
     private @Nullable ChildJvm child;
     private long nextStartMs = Long.MIN_VALUE;
 

@@ -1,7 +1,7 @@
 package io.ottla.connect.node;
 
-import io.ottla.clients.Backoff;
 import io.ottla.clients.ClusterClients;
+import io.ottla.clients.RetryPauses;
 import io.ottla.connect.definition.Secrets;
 import io.ottla.connect.login.DelegatedLogin;
 import io.ottla.parts.worker.Threads;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreClients implements AutoCloseable {
     private final ConnectSettings settings;
     private final UnaryOperator<Map<String, String>> resolveInWorker;
-    private final Backoff retries = new Backoff(2_000, 30_000);
+    private final RetryPauses retries = new RetryPauses(2_000, 30_000);
     private @Nullable Map<String, String> resolved;
     private @Nullable RuntimeException failure;
     private long nextAttemptMs;

@@ -1,6 +1,6 @@
 package io.ottla.connect.node;
 
-import io.ottla.clients.Backoff;
+import io.ottla.clients.RetryPauses;
 import io.ottla.connect.ipc.Beans;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
@@ -35,7 +35,7 @@ final class WorkerSlot {
 
     private final Map<Unit, Message.Runs> failedRuns = new HashMap<>();
 
-    WorkerSlot(Supplier<WorkerJvm> launcher, Backoff backoff) {
+    WorkerSlot(Supplier<WorkerJvm> launcher, RetryPauses backoff) {
         this.launcher = launcher;
         restart = new RestartTimer(backoff);
     }

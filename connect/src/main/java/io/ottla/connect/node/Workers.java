@@ -1,7 +1,7 @@
 package io.ottla.connect.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.clients.Backoff;
+import io.ottla.clients.RetryPauses;
 import io.ottla.connect.ipc.Beans;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
@@ -50,7 +50,7 @@ public final class Workers {
         this.levels = levels;
         this.owners = owners;
         this.admission = admission;
-        shared = new WorkerSlot(() -> launcher.launch(true), new Backoff(100, 4_000));
+        shared = new WorkerSlot(() -> launcher.launch(true), new RetryPauses(100, 4_000));
     }
 
     /** Runs plugin code in the shared process, which starts if necessary. Blocks, and throws HttpError on failure. */
@@ -157,7 +157,7 @@ public final class Workers {
         shared.reap()
                 .filter(name -> isolated.size() < MAX_ISOLATED)
                 .ifPresent(name -> isolated.computeIfAbsent(
-                                name, _ -> new WorkerSlot(() -> launcher.launch(false), new Backoff(1_000, 60_000)))
+                                name, _ -> new WorkerSlot(() -> launcher.launch(false), new RetryPauses(1_000, 60_000)))
                         .inheritExits(shared, isolationDelayMs));
     }
 

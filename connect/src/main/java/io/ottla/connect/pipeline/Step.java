@@ -1,7 +1,7 @@
 package io.ottla.connect.pipeline;
 
-import io.ottla.clients.Backoff;
 import io.ottla.clients.Outages;
+import io.ottla.clients.RetryPauses;
 import io.ottla.connect.convert.ServiceUnavailable;
 import io.ottla.connect.definition.Component;
 import io.ottla.connect.plugin.Loaded;
@@ -42,13 +42,13 @@ record Step<T>(TaskScope scope, RecordFailure.Stage stage, Loaded<T> plugin) {
     /** The call's result; a {@link RecordFailure} is thrown if it keeps failing. */
     <R> R call(Function<T, R> call) {
         long firstFailureMs = 0;
-        Backoff backoff = null;
+        RetryPauses backoff = null;
         while (true) {
             try {
                 return plugin.call(call);
             } catch (Exception e) {
                 if (backoff == null) {
-                    backoff = new Backoff(FIRST_DELAY_MS, scope.connector().number("errors.retry.delay.max.ms"));
+                    backoff = new RetryPauses(FIRST_DELAY_MS, scope.connector().number("errors.retry.delay.max.ms"));
                     firstFailureMs = PluginTimer.nowMs();
                 }
                 backOff(named(e), backoff, PluginTimer.nowMs() - firstFailureMs);
@@ -64,7 +64,7 @@ record Step<T>(TaskScope scope, RecordFailure.Stage stage, Loaded<T> plugin) {
                 : error;
     }
 
-    private void backOff(Exception error, Backoff backoff, long elapsedMs) {
+    private void backOff(Exception error, RetryPauses backoff, long elapsedMs) {
         scope.meter().add(TaskMeter.Measure.FAILURES, 1);
         scope.meter().error(error);
         long timeout = scope.connector().number("errors.retry.timeout");

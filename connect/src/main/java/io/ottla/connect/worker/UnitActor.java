@@ -8,7 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.ottla.clients.Backoff;
+import io.ottla.clients.RetryPauses;
 import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
@@ -70,7 +70,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
     private final TimerScheduler<Command> timers;
     private final Environment environment;
     private final Assignment assignment;
-    private final Backoff backoff;
+    private final RetryPauses backoff;
     private final UnitHistory history = new UnitHistory();
     private final FailedRuns earlierRuns;
     private final TaskMemory memory;
@@ -90,7 +90,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
         this.timers = timers;
         this.environment = environment;
         this.assignment = assignment;
-        backoff = new Backoff(
+        backoff = new RetryPauses(
                 environment.settings().backoffMs(), environment.settings().maxBackoffMs());
         earlierRuns = Optional.ofNullable(environment.earlierRuns().remove(assignment.unit()))
                 .filter(runs -> runs.belongTo(assignment))

@@ -1,6 +1,5 @@
 package io.ottla.coordinators.delivery;
 
-import io.ottla.actors.time.Backoff;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.LetterForm;
 import io.ottla.coordinators.delivery.state.LetterRules;
@@ -8,6 +7,7 @@ import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.SharePartition;
 import io.ottla.coordinators.delivery.state.Stall;
 import io.ottla.limits.conventions.LetterTopic;
+import io.ottla.limits.retry.Backoff;
 import io.ottla.storage.LogView;
 import io.ottla.storage.disk.StorageException;
 import java.util.List;

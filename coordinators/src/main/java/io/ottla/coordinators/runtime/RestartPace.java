@@ -1,6 +1,6 @@
 package io.ottla.coordinators.runtime;
 
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 
 /**
  * The backoff before a failed shard restarts, so that repeated failures do not keep the disk busy with replays. It

@@ -57,11 +57,11 @@ public final class ExistingTopic {
 
     static <T> CompletionStage<T> retry(Supplier<CompletionStage<T>> call, Predicate<T> isCurrent, Duration time) {
         return retryUntil(
-                call, isCurrent, System.nanoTime() + time.toNanos(), new Backoff(FIRST_BACKOFF_MS, MAX_BACKOFF_MS));
+                call, isCurrent, System.nanoTime() + time.toNanos(), new RetryPauses(FIRST_BACKOFF_MS, MAX_BACKOFF_MS));
     }
 
     private static <T> CompletionStage<T> retryUntil(
-            Supplier<CompletionStage<T>> call, Predicate<T> isCurrent, long deadlineNanos, Backoff backoff) {
+            Supplier<CompletionStage<T>> call, Predicate<T> isCurrent, long deadlineNanos, RetryPauses backoff) {
         CompletionStage<T> result = call.get();
         return result.handle((value, failure) -> failure == null ? !isCurrent.test(value) : isUnknownTopic(failure))
                 .thenCompose(stale -> stale && System.nanoTime() - deadlineNanos < 0

@@ -1,7 +1,7 @@
 package io.ottla.protocol.api;
 
+import io.ottla.limits.conventions.OwnField;
 import io.ottla.limits.logging.AuditLog.Change;
-import io.ottla.protocol.OwnField;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;

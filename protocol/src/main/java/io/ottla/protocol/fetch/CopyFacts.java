@@ -1,6 +1,6 @@
 package io.ottla.protocol.fetch;
 
-import io.ottla.protocol.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import io.ottla.storage.Arrivals;
 import io.ottla.storage.LogView;
 import java.nio.ByteBuffer;

@@ -4,7 +4,7 @@ import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.actors.partition.state.ByteRate;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.ottla.protocol.outbound;
 
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.state.FetchFrom;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import io.ottla.protocol.fetch.CopyFacts;
 import io.ottla.protocol.fetch.Follower;
 import io.ottla.protocol.outbound.FollowedPartition.State;

@@ -5,7 +5,7 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.FetchTrouble;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import io.ottla.protocol.outbound.connection.Frame;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;

@@ -7,7 +7,7 @@ import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchTrouble;
 import io.ottla.actors.reply.WakeUps;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import io.ottla.protocol.fetch.Follower;
 import io.ottla.protocol.fetch.StreamNames;
 import io.ottla.protocol.outbound.connection.Carrier;

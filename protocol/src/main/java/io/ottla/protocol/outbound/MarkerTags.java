@@ -1,7 +1,7 @@
 package io.ottla.protocol.outbound;
 
 import io.ottla.coordinators.transaction.MarkerAttempt;
-import io.ottla.protocol.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.ottla.coordinators.share.state.QueueStart;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
-import io.ottla.protocol.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import io.ottla.storage.epoch.EpochStart;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
-import io.ottla.protocol.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import io.ottla.protocol.outbound.connection.WireCodec;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.ottla.protocol.sasl;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.time.Backoff;
 import io.ottla.keys.Identity;
 import io.ottla.keys.IssuerKeys;
 import io.ottla.keys.TokenRules;
+import io.ottla.limits.retry.Backoff;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

@@ -6,7 +6,7 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
-import io.ottla.protocol.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import io.ottla.protocol.fetch.Follower;
 import io.ottla.protocol.outbound.connection.Frame;
 import io.ottla.protocol.outbound.connection.FrameBuffers;

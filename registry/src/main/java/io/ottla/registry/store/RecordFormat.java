@@ -117,7 +117,7 @@ final class RecordFormat {
         JsonNode name = JsonText.parse(key);
         Optional<JsonNode> content =
                 Optional.ofNullable(value).map(JsonText::parse).filter(JsonNode::isObject);
-        return RecordReader.read(name, content, timestamp);
+        return EntryParser.read(name, content, timestamp);
     }
 
     /** Like {@link #decode}, but empty for a record that is not the registry's. The registry skips such a record too, and warns of it. */

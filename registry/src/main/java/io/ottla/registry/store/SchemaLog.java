@@ -1,7 +1,7 @@
 package io.ottla.registry.store;
 
-import io.ottla.clients.Backoff;
 import io.ottla.clients.CompactedTopic;
+import io.ottla.clients.RetryPauses;
 import io.ottla.clients.TopicState;
 import io.ottla.registry.state.Decision;
 import io.ottla.registry.state.LogEntry;
@@ -171,7 +171,7 @@ public final class SchemaLog implements AutoCloseable {
     /** Tries until it succeeds or time is up; another registry's fence and a broker that moves are over soon. */
     private void attempt(List<Object> round, List<PendingWrite<?>> writes) throws InterruptedException {
         long deadline = System.nanoTime() + settings.timeout().toNanos();
-        Backoff backoff = new Backoff(FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
+        RetryPauses backoff = new RetryPauses(FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
         while (true) {
             try {
                 answerReads(round);

@@ -80,7 +80,7 @@ public final class BatchRewrite {
         BatchHeader.assignPayload(out.buffer(), start, out.position() - start, compression);
     }
 
-    private void copy(long baseTimestamp, RecordReader.Sink out) throws IOException {
+    private void copy(long baseTimestamp, RecordWindow.Sink out) throws IOException {
         try (StoredRecords record = records.open(batch)) {
             for (int index = 0; record.advance(); index++) {
                 if (kept.get(index)) {

@@ -24,7 +24,7 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
  */
 public final class BatchValidator {
     private final BufferSupplier buffers = BufferSupplier.create();
-    private final RecordReader reader = new RecordReader();
+    private final RecordWindow reader = new RecordWindow();
     private final RecordWalk walk = new RecordWalk(reader);
     private final Recompressor recompressor = new Recompressor(buffers);
     private final Function<CompressionType, Optional<String>> codecProblems;

@@ -56,7 +56,7 @@ public final class ClaimedSizes {
             throws IOException {
         try (InputStream plain =
                 Compression.of(type).build().wrapForInput(payload, BatchHeader.MAGIC, BufferSupplier.NO_CACHING)) {
-            RecordReader reader = new RecordReader();
+            RecordWindow reader = new RecordWindow();
             reader.startOn(plain, Long.MAX_VALUE);
             long headers = 0;
             for (int record = 0; record < count; record++) {
@@ -71,7 +71,7 @@ public final class ClaimedSizes {
     }
 
     /** Returns how many headers the record claims. */
-    private static int skipToHeaders(RecordReader reader) throws IOException {
+    private static int skipToHeaders(RecordWindow reader) throws IOException {
         reader.readByte();
         reader.readVarlong();
         reader.readVarint();

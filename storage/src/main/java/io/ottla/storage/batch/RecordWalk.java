@@ -21,7 +21,7 @@ final class RecordWalk {
     /** As many as librdkafka puts into a batch by default. A client reports the cause only for listed records. */
     private static final int MAX_ERRORS = 10_000;
 
-    private final RecordReader reader;
+    private final RecordWindow reader;
     private long baseTimestamp;
     private boolean keysRequired;
     private boolean timestampsChecked;
@@ -35,7 +35,7 @@ final class RecordWalk {
     private Rejection worst = Rejection.INVALID_RECORD;
     private final List<RecordError> errors = new ArrayList<>();
 
-    RecordWalk(RecordReader reader) {
+    RecordWalk(RecordWindow reader) {
         this.reader = reader;
     }
 

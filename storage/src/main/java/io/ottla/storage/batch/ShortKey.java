@@ -8,7 +8,7 @@ import java.security.NoSuchAlgorithmException;
  * A bounded stand-in for a key of any length: its first bytes, and a SHA-256 digest of any that follow. A stand-in with a digest is longer
  * than any without, so a long key never collides with a short one. One thread; reused.
  */
-final class ShortKey implements RecordReader.Sink {
+final class ShortKey implements RecordWindow.Sink {
     static final int PLAIN_BYTES = 4_096;
 
     private final MessageDigest rest = sha256();

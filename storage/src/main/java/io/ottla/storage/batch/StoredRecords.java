@@ -15,7 +15,7 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
  * were never validated here, so the methods throw an {@link InvalidRecordException} for a malformed one. One thread; reused.
  */
 public final class StoredRecords implements AutoCloseable {
-    private final RecordReader reader = new RecordReader();
+    private final RecordWindow reader = new RecordWindow();
     private final ShortKey key = new ShortKey();
     private final BufferSupplier buffers;
     private final long maxRecordBytes;
@@ -95,7 +95,7 @@ public final class StoredRecords implements AutoCloseable {
     }
 
     /** Writes the record that {@link #advance} came to, for a batch with this base timestamp. */
-    void copy(long baseTimestamp, RecordReader.Sink out) throws IOException {
+    void copy(long baseTimestamp, RecordWindow.Sink out) throws IOException {
         long delta = timestamp() - baseTimestamp;
         int rest = bytesLeft();
         ByteBuffer head = ByteBuffer.allocate(3 * Long.BYTES);

@@ -44,7 +44,7 @@ class FieldSizesProperties {
             assertThat(RecordSkim.maxTimestamp(records, 2, NOW, 0, Long.MAX_VALUE, false))
                     .isEqualTo(NOW + 100_000);
 
-            RecordReader reader = new RecordReader();
+            RecordWindow reader = new RecordWindow();
             RecordWalk walk = new RecordWalk(reader);
             walk.expect(ROOMY, false, NOW, false, NOW);
             reader.startOn(records);

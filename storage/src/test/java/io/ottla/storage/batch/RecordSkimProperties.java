@@ -66,7 +66,7 @@ class RecordSkimProperties {
     }
 
     private static String verdict(ByteBuffer batch, int count, LogConfig config, boolean logAppendTime, boolean skim) {
-        RecordReader reader = new RecordReader();
+        RecordWindow reader = new RecordWindow();
         RecordWalk walk = new RecordWalk(reader);
         walk.expect(config, false, BatchHeader.baseTimestamp(batch, 0), logAppendTime, NOW);
         try {

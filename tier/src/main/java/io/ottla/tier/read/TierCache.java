@@ -4,7 +4,7 @@ import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.ReadResult;
 import io.ottla.storage.RemoteLog;

@@ -1,6 +1,6 @@
 package io.ottla.tier.store;
 
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import io.ottla.tier.store.StoreException.Kind;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,7 +2,7 @@ package io.ottla.tier.work;
 
 import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.TierChange;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

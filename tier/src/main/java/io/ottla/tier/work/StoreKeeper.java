@@ -4,7 +4,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;

@@ -22,7 +22,7 @@ import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.SupersededException;
 import io.ottla.actors.membership.PeerProbe;
 import io.ottla.actors.remote.ClusterGate;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.ottla.actors.membership.state;
 
 import io.ottla.actors.remote.NodeAddress;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

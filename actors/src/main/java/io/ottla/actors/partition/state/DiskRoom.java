@@ -1,6 +1,6 @@
 package io.ottla.actors.partition.state;
 
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import io.ottla.storage.disk.DiskReserve;
 
 /**

@@ -1,7 +1,7 @@
 package io.ottla.coordinators.delivery.state;
 
 import io.ottla.actors.reply.Reply;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package io.ottla.coordinators.runtime.state;
 
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;

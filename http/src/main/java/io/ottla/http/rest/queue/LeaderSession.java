@@ -1,8 +1,8 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.clients.BrokerConnection;
-import io.ottla.clients.OwnField;
 import io.ottla.http.rest.queue.state.FetchBackoff;
+import io.ottla.limits.conventions.OwnField;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
 import java.util.Collections;

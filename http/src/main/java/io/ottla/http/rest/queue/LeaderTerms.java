@@ -1,6 +1,6 @@
 package io.ottla.http.rest.queue;
 
-import io.ottla.clients.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 
 /**
@@ -28,7 +28,7 @@ record LeaderTerms(boolean areKnown, boolean holdsLeases, int aloneFromDelivery,
     private static final int EARLIEST_LAST_DELIVERY = 3;
 
     static LeaderTerms of(ShareFetchResponseData response) {
-        return OwnField.of(response)
+        return OwnField.of(response, 0)
                 .map(in -> new LeaderTerms(
                         true, in.get() != 0, Math.max(EARLIEST_LAST_DELIVERY, in.getInt()), Emptiness.of(in.get())))
                 .orElseGet(() -> new LeaderTerms(false, false, EARLIEST_LAST_DELIVERY, Emptiness.UNKNOWN));

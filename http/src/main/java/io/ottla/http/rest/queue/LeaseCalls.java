@@ -1,7 +1,7 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.clients.BrokerConnection;
-import io.ottla.clients.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import io.ottla.web.endpoint.HttpError;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -171,7 +171,7 @@ final class LeaseCalls {
                 .forEach(topic -> topic.partitions().forEach(partition -> {
                     List<Call> calls = Optional.ofNullable(sent.remove(partition.partitionIndex()))
                             .orElse(List.of());
-                    OwnField.of(partition)
+                    OwnField.of(partition, 0)
                             .ifPresentOrElse(
                                     in -> calls.forEach(call -> {
                                         open.remove(call);

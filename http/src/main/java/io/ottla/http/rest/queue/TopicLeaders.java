@@ -1,6 +1,6 @@
 package io.ottla.http.rest.queue;
 
-import io.ottla.clients.Backoff;
+import io.ottla.clients.RetryPauses;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +24,7 @@ final class TopicLeaders {
 
     private final MemberContext member;
     private final BiConsumer<Uuid, Map<Node, Set<Integer>>> found;
-    private Backoff unreachable = pauses();
+    private RetryPauses unreachable = pauses();
     private Optional<String> trouble = Optional.of("the cluster has not answered yet");
     private boolean exists;
     private boolean inFlight;
@@ -66,8 +66,8 @@ final class TopicLeaders {
         }
     }
 
-    private static Backoff pauses() {
-        return new Backoff(MemberContext.RETRY_MS, REFRESH_MS);
+    private static RetryPauses pauses() {
+        return new RetryPauses(MemberContext.RETRY_MS, REFRESH_MS);
     }
 
     private void failed(KafkaException failure) {

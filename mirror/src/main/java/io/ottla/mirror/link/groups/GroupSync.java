@@ -126,7 +126,7 @@ public final class GroupSync {
         }
         var ends = committer.ends(partitions, IsolationLevel.READ_UNCOMMITTED);
         var wanted = only(due, ends.values().keySet());
-        new EpochEnds(source, clients).lower(wanted.values(), ends.values());
+        new LostOffsets(source, clients).lower(wanted.values(), ends.values());
         var current = kinds.committed(target, wanted.keySet());
         GroupOffsets.dropRaised(wanted, current.values());
         warnings.raised(GroupOffsets.raise(wanted, laterStarts(source, wanted)));

@@ -8,7 +8,7 @@ import io.ottla.mirror.link.admin.Link;
 import io.ottla.mirror.link.admin.LinkAdmin;
 import io.ottla.mirror.link.admin.MirrorTopic;
 import io.ottla.mirror.link.admin.Notes;
-import io.ottla.mirror.link.watch.TailReader.Checked;
+import io.ottla.mirror.link.watch.CommittedSearch.Checked;
 import io.ottla.parts.MirrorState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -181,7 +181,7 @@ public final class SourceWatch {
         BooleanSupplier mayGoOn = () -> System.nanoTime() - deadline < 0;
         // A busy partition must not take all the time in every round.
         Collections.shuffle(grown);
-        try (TailReader reader = new TailReader(source.clients(), timeout)) {
+        try (CommittedSearch reader = new CommittedSearch(source.clients(), timeout)) {
             for (Tail tail : grown) {
                 TopicPartition partition = tail.partition();
                 Checked state = requireNonNull(known.get(tail));

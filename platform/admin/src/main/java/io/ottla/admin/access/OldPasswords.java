@@ -4,7 +4,7 @@ import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.admin.InvalidChoiceException;
 import io.ottla.clients.BrokerConnections;
-import io.ottla.clients.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.time.Duration;

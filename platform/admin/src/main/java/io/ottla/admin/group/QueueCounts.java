@@ -3,7 +3,7 @@ package io.ottla.admin.group;
 import io.ottla.clients.BrokerConnection;
 import io.ottla.clients.BrokerConnections;
 import io.ottla.clients.ClusterClients;
-import io.ottla.clients.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -117,7 +117,7 @@ public record QueueCounts(
                                 topic.topicName(),
                                 one.partitionIndex(),
                                 one.startOffset(),
-                                OwnField.of(one).map(QueueCounts::parse).orElse(null)));
+                                OwnField.of(one, 0).map(QueueCounts::parse).orElse(null)));
                     }));
             partitions.sort(Comparator.comparing(Partition::topic).thenComparingInt(Partition::partition));
             return partitions;

@@ -1,7 +1,7 @@
 package io.ottla.clients.read;
 
-import io.ottla.clients.Backoff;
 import io.ottla.clients.BrokerConnections;
+import io.ottla.clients.RetryPauses;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ final class Leaders {
     /** When the cluster was asked for the counts. */
     private long countedMs = Long.MIN_VALUE;
 
-    private Backoff pauses = pauses();
+    private RetryPauses pauses = pauses();
     private boolean doubts;
     private boolean asking;
     private long earliestMs = Long.MIN_VALUE;
@@ -57,8 +57,8 @@ final class Leaders {
         this.refused = refused;
     }
 
-    private static Backoff pauses() {
-        return new Backoff(RETRY_MS, LONGEST_RETRY_MS);
+    private static RetryPauses pauses() {
+        return new RetryPauses(RETRY_MS, LONGEST_RETRY_MS);
     }
 
     /** Null if none is known. That is a doubt. */

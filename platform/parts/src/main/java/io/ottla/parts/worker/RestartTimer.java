@@ -1,6 +1,6 @@
 package io.ottla.parts.worker;
 
-import io.ottla.clients.Backoff;
+import io.ottla.clients.RetryPauses;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -8,11 +8,11 @@ import org.slf4j.LoggerFactory;
 public final class RestartTimer {
     private static final Logger log = LoggerFactory.getLogger(RestartTimer.class);
 
-    private final Backoff backoff;
+    private final RetryPauses backoff;
     private long dueMs = Threads.nowMs();
 
     /** A timer that allows the first start at once. */
-    public RestartTimer(Backoff backoff) {
+    public RestartTimer(RetryPauses backoff) {
         this.backoff = backoff;
     }
 

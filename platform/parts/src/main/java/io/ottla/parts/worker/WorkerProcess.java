@@ -1,6 +1,6 @@
 package io.ottla.parts.worker;
 
-import io.ottla.clients.Backoff;
+import io.ottla.clients.RetryPauses;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import java.io.IOException;
@@ -83,7 +83,7 @@ public final class WorkerProcess implements HealthCheck, AutoCloseable {
     }
 
     private void supervise() {
-        RestartTimer restart = new RestartTimer(new Backoff(FIRST_PAUSE_MS, LONGEST_PAUSE_MS, STABLE_AFTER_MS));
+        RestartTimer restart = new RestartTimer(new RetryPauses(FIRST_PAUSE_MS, LONGEST_PAUSE_MS, STABLE_AFTER_MS));
         try {
             while (!closed.await(restart.remainingMs(), TimeUnit.MILLISECONDS)) {
                 long startedMs = Threads.nowMs();

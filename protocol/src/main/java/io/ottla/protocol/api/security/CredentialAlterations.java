@@ -3,7 +3,7 @@ package io.ottla.protocol.api.security;
 import io.ottla.actors.metadata.security.ScramKeys;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.metadata.security.SecurityImage;
-import io.ottla.protocol.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import io.ottla.protocol.api.Repeated;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

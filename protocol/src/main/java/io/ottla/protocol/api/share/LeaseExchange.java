@@ -6,7 +6,7 @@ import io.ottla.coordinators.delivery.state.AcknowledgementType;
 import io.ottla.coordinators.delivery.state.LeaseAnswer;
 import io.ottla.coordinators.delivery.state.LeaseCall;
 import io.ottla.coordinators.share.state.SharePartitionId;
-import io.ottla.protocol.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.Countdown;
 import io.ottla.protocol.partition.Lookup;

@@ -16,7 +16,7 @@ import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.remote.NodeAddress;
-import io.ottla.protocol.OwnField;
+import io.ottla.limits.conventions.OwnField;
 import io.ottla.protocol.api.TestBroker;
 import io.ottla.protocol.fetch.Consumer;
 import io.ottla.protocol.fetch.FetchKey;

@@ -2,7 +2,7 @@ package io.ottla.actors.controller.state.liveness;
 
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.ottla.actors.controller.state.partition;
 
 import io.ottla.actors.controller.StallReport;
-import io.ottla.actors.time.Backoff;
+import io.ottla.limits.retry.Backoff;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -20,7 +20,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few readers that read for all streams. Streams that have read everything wait together in one {@link TailReader} for
+ * The few readers that read for all streams. Streams that have read everything wait together in one {@link LivePoller} for
  * each isolation level, where each costs a cursor. That reader keeps the newest records, and serves streams that are a little
  * behind from them. Those that are further behind take turns on at most {@link #MAX_CATCH_UP}
  * {@link CatchUpReader}s, by principal.
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *            .------ full ------.
  *            v                  |
- *   feed -> queue -> CatchUpReader -- has read everything --> TailReader
+ *   feed -> queue -> CatchUpReader -- has read everything --> LivePoller
  *            ^                                                    |
  *            '---- full, and hungry again (its client is slow) <--'
  * </pre>
@@ -55,7 +55,7 @@ public final class ReaderPool implements AutoCloseable {
     private final WorkMeters.Meter<?> meter =
             HeapAccount.OF_PROCESS.work().meter(HeapShare.STREAM_BUFFERS, CROWDED_BYTES, buffered, AtomicLong::get);
     private final FairQueue<Feed> waiting = new FairQueue<>();
-    private final Map<IsolationLevel, TailReader> tails = new ConcurrentHashMap<>();
+    private final Map<IsolationLevel, LivePoller> tails = new ConcurrentHashMap<>();
     private int catchingUp;
     private int idle;
     private volatile boolean closed;
@@ -101,7 +101,7 @@ public final class ReaderPool implements AutoCloseable {
 
     /** Whether the tail reader has all that a feed lacks. */
     boolean isNearEnd(Feed feed) {
-        TailReader tail = tails.get(feed.selection.isolation());
+        LivePoller tail = tails.get(feed.selection.isolation());
         return feed.selection.isLive() && tail != null && tail.covers(feed);
     }
 
@@ -112,9 +112,9 @@ public final class ReaderPool implements AutoCloseable {
      */
     synchronized void wait(Feed feed, List<Run> read) {
         IsolationLevel isolation = feed.selection.isolation();
-        TailReader known = tails.get(isolation);
+        LivePoller known = tails.get(isolation);
         if (known == null || !known.add(feed, read)) {
-            TailReader fresh = new TailReader(this, reader("tail", isolation, TAIL_WAIT_MS), WINDOW_BYTES);
+            LivePoller fresh = new LivePoller(this, reader("tail", isolation, TAIL_WAIT_MS), WINDOW_BYTES);
             fresh.add(feed, read);
             tails.put(isolation, fresh);
             if (!closed) {
@@ -193,7 +193,7 @@ public final class ReaderPool implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         notifyAll();
-        tails.values().forEach(TailReader::wake);
+        tails.values().forEach(LivePoller::wake);
     }
 
     private static void start(Runnable reader, String name) {

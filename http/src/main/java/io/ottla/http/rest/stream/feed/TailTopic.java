@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
-/** The streams of one topic in the {@link TailReader}, and its newest records. Only {@link #covers} is for other threads. */
+/** The streams of one topic in the {@link LivePoller}, and its newest records. Only {@link #covers} is for other threads. */
 final class TailTopic {
     /** A partition is read for so long after its last stream has left, because streams that were full or cut come back. */
     private static final long LINGER_NANOS = Duration.ofSeconds(5).toNanos();

@@ -33,7 +33,7 @@ class TailReaderTest {
     private final ReaderPool pool =
             new ReaderPool(RestSettings.of(ClusterClients.anonymous("not an address"), new LonePeer()));
     private final ScriptedReader records = new ScriptedReader();
-    private final TailReader reader = new TailReader(pool, records, WINDOW_BYTES);
+    private final LivePoller reader = new LivePoller(pool, records, WINDOW_BYTES);
     private final Feed quiet = feed(0, QUIET);
 
     @Test

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * Polls new records for all caught-up streams with one reader. A stream with a slow client is removed, and returns
  * once it has caught up. Methods are thread-safe; polling runs on the reader's own thread.
  */
-final class TailReader implements Runnable {
-    private static final Logger log = LoggerFactory.getLogger(TailReader.class);
+final class LivePoller implements Runnable {
+    private static final Logger log = LoggerFactory.getLogger(LivePoller.class);
     private static final long TIDY_NANOS = Duration.ofMillis(250).toNanos();
     private static final long MILLISECOND_NANOS = Duration.ofMillis(1).toNanos();
 
@@ -38,7 +38,7 @@ final class TailReader implements Runnable {
     private record Arrival(Feed feed, List<Run> read) {}
 
     /** @param maxWindowBytes for the newest records of all partitions together */
-    TailReader(ReaderPool pool, RecordReader reader, long maxWindowBytes) {
+    LivePoller(ReaderPool pool, RecordReader reader, long maxWindowBytes) {
         this.pool = pool;
         this.reader = reader;
         this.maxWindowBytes = maxWindowBytes;

@@ -1,4 +1,4 @@
-package io.ottla.protocol;
+package io.ottla.limits.conventions;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;

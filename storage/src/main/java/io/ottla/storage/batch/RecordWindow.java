@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *   source ---refill---> [ consumed | at ... limit | free ]  window
  * </pre>
  */
-final class RecordReader {
+final class RecordWindow {
     private static final int WINDOW_BYTES = 16 * 1024;
 
     /** After a skipped value of this size only a few bytes are copied, because the next value is probably skipped too. */

@@ -16,14 +16,14 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Looks for committed records in the source's partitions, one range at a time. It connects at the first use. Blocks. */
-final class TailReader implements AutoCloseable {
+final class CommittedSearch implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final ClusterClients clients;
     private final Duration timeout;
     private @Nullable Consumer<byte[], byte[]> consumer;
 
-    TailReader(ClusterClients clients, Duration timeout) {
+    CommittedSearch(ClusterClients clients, Duration timeout) {
         this.clients = clients;
         this.timeout = timeout;
     }

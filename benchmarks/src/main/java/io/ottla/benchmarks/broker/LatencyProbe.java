@@ -17,7 +17,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /** Writes one record every 2 ms on a thread of its own, and times it from the send until a consumer has it. */
-final class TailReader implements AutoCloseable {
+final class LatencyProbe implements AutoCloseable {
     private static final long PAUSE_NANOS = 2_000_000;
 
     private final KafkaProducer<byte[], byte[]> producer;
@@ -25,7 +25,7 @@ final class TailReader implements AutoCloseable {
     private final String topic;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
-    TailReader(Clients clients, String topic) {
+    LatencyProbe(Clients clients, String topic) {
         this.topic = topic;
         producer = clients.producer("linger.ms=0");
         consumer = clients.consumer("auto.offset.reset=earliest");

@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
  * Lowers a group's offset that lies beyond the end of its leader epoch (KIP-320). The source has lost the records that such a
  * group read, and has written others at their offsets. Blocks.
  */
-record EpochEnds(LinkAdmin source, ClusterClients target) {
+record LostOffsets(LinkAdmin source, ClusterClients target) {
     private static final int TIMEOUT_MS = 5_000;
 
     /**

@@ -1,4 +1,4 @@
-package io.ottla.actors.time;
+package io.ottla.limits.retry;
 
 /**
  * Pauses between retries that double up to a limit.
@@ -9,6 +9,8 @@ package io.ottla.actors.time;
 public record Backoff(long firstMs, long longestMs) {
     /** The pause that follows one of {@code previousMs}; pass 0 after a success. */
     public long nextMs(long previousMs) {
-        return Math.min(longestMs, previousMs == 0 ? firstMs : 2 * previousMs);
+        return previousMs == 0
+                ? Math.min(firstMs, longestMs)
+                : previousMs + Math.min(previousMs, longestMs - previousMs);
     }
 }

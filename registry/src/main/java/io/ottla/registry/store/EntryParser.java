@@ -23,8 +23,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records that {@link RecordFormat} writes, and those of other registries, which may leave fields out. */
-final class RecordReader {
-    private RecordReader() {}
+final class EntryParser {
+    private EntryParser() {}
 
     static Optional<LogEntry> read(JsonNode key, Optional<JsonNode> value, long timestamp) {
         SubjectName subject = subject(key);
@@ -39,7 +39,7 @@ final class RecordReader {
                                 : new LogEntry.ConfigRemoved(subject));
             case "MODE" -> Optional.of(mode(subject, value));
             case "CONTEXT" -> Optional.of(context(key.path("context").asText(), value));
-            case "NOOP" -> value.filter(content -> content.has("highestIds")).map(RecordReader::idsUsed);
+            case "NOOP" -> value.filter(content -> content.has("highestIds")).map(EntryParser::idsUsed);
             default -> throw new InvalidSchema("unknown keytype " + key.path("keytype"));
         };
     }
