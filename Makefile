@@ -9,7 +9,7 @@ SOME = mvn -B -Dquick verify -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest.
 PROCESSES = $(SOME) -pl multi-node-tests -Dtest=NoUnitTests
 # Runs the classes of the target that PART and CLASSES choose.
 PLANNED = mkdir -p target && .ci/select $@ '$(PART)' '$(CLASSES)' >target/plan && .ci/test-system target/plan
-TARGETS = */target platform/*/target
+TARGETS = */target */*/target
 
 help:            ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' Makefile
@@ -18,7 +18,7 @@ build:           ## the runnable jar and its class archive, without tests
 	mvn -B -q -Dquick -DskipTests package && OTTLA_ARCHIVE=now ./ottla --version
 
 install:         ## testkit, serdes and streams into the local Maven repository, for other projects
-	mvn -B -q -Dquick -Dmaven.test.skip=true install -pl testkit,serdes,streams -am
+	mvn -B -q -Dquick -Dmaven.test.skip=true install -pl libraries/testkit,libraries/serdes,streams -am
 
 test: compile    ## the modules, a tour of the built jar and a failover; needs only a JDK and Maven
 	rm -rf target/test-reports/test && $(VERIFY) -T2 -Pfast
@@ -82,7 +82,7 @@ connect-twin:    ## MINUTES=n of a scripted plugin in Kafka Connect's worker and
 	$(PROCESSES) -Dit.test=ConnectTwinIT -Dottla.twin.minutes=$(or $(MINUTES),5) $(if $(SEED),-Dottla.seed=$(SEED))
 
 fuzz:            ## each parser under Jazzer for SECONDS=n, or only TARGET=name; fails after a finding
-	mvn -B -q -Dquick -Pjazzer test-compile -pl fuzz -am && fuzz/run $(or $(SECONDS),300) $(TARGET)
+	mvn -B -q -Dquick -Pjazzer test-compile -pl checks/fuzz -am && checks/fuzz/run $(or $(SECONDS),300) $(TARGET)
 
 scale: build     ## ten thousand partitions and five thousand connections on one node; prints the times
 	benchmarks/run scale

@@ -21,7 +21,7 @@
   </developers>
 
   <modules>
-    <module>test-budget</module>
+    <module>checks/test-budget</module>
     <module>platform/text</module>
     <module>platform/limits</module>
     <module>platform/keys</module>
@@ -30,27 +30,27 @@
     <module>actors</module>
     <module>coordinators</module>
     <module>tier</module>
-    <module>s3</module>
+    <module>tier/s3</module>
     <module>protocol</module>
     <module>platform/clients</module>
     <module>platform/admin</module>
     <module>platform/web</module>
     <module>platform/schemas</module>
     <module>platform/records</module>
-    <module>serdes</module>
+    <module>libraries/serdes</module>
     <module>platform/parts</module>
     <module>streams</module>
-    <module>streams-node</module>
+    <module>streams/node</module>
     <module>registry</module>
-    <module>tier-node</module>
+    <module>tier/node</module>
     <module>http</module>
     <module>console</module>
     <module>mirror</module>
     <module>connect</module>
     <module>server</module>
-    <module>testkit</module>
-    <module>integration-tests</module>
-    <module>fuzz</module>
+    <module>libraries/testkit</module>
+    <module>checks/integration-tests</module>
+    <module>checks/fuzz</module>
     <module>multi-node-tests</module>
     <module>benchmarks</module>
   </modules>

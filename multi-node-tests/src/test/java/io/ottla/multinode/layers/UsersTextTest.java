@@ -67,7 +67,8 @@ class UsersTextTest {
         for (String module : modules) {
             Path folder = ROOT.resolve(module).resolve("src/main/java");
             if (Files.isDirectory(folder)
-                    && !Set.of("platform/text", "benchmarks", "test-budget").contains(module)) {
+                    && !Set.of("platform/text", "benchmarks", "checks/test-budget")
+                            .contains(module)) {
                 addDecoding(folder, decoding);
             }
         }

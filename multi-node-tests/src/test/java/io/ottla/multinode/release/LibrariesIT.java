@@ -74,7 +74,11 @@ class LibrariesIT {
         if (module.equals("streams")) {
             return StreamsData.classPath(version);
         }
-        Stream<Path> own = Stream.of("testkit/target/classes", "serdes/target/classes", "server/target/ottla.jar")
+        String libraries = version == Version.TODAY ? "libraries/" : "";
+        Stream<Path> own = Stream.of(
+                        libraries + "testkit/target/classes",
+                        libraries + "serdes/target/classes",
+                        "server/target/ottla.jar")
                 .map(version.home()::resolve);
         Stream<Path> junit = Stream.of(Tag.class, ExtensionContext.class, JUnitException.class, API.class)
                 .map(type -> Path.of(URI.create(

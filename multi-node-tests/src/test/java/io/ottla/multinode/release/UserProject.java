@@ -48,7 +48,7 @@ record UserProject(Path folder) {
         Path own = folder.resolve("repository");
         Path home = Build.launcher().getParent();
         install(own, "ottla", home.resolve("pom.xml"), ".pom");
-        for (String module : List.of("platform/text", "platform/schemas", "serdes", "testkit")) {
+        for (String module : List.of("platform/text", "platform/schemas", "libraries/serdes", "libraries/testkit")) {
             Path sources = home.resolve(module);
             String artifact = sources.getFileName().toString();
             install(own, artifact, sources.resolve("pom.xml"), ".pom");
