@@ -120,7 +120,7 @@ class LimitsTest extends LogFixture {
 
     @BothSides
     void indexEntriesWaitInMemoryUntilTheyAreAGroup(int over) {
-        int group = Sizes.constant("SparseIndex", "GROUP");
+        int group = Sizes.constant("segment.SparseIndex", "GROUP");
         configure(config -> config.indexIntervalBytes(0));
         // The first batch gets no entry.
         appendPlain(1 + group + over);
@@ -131,7 +131,7 @@ class LimitsTest extends LogFixture {
 
     @BothSides
     void theEndsOfTheLastAppendsAreFoundWithoutReading(int over) {
-        appendPlain(Sizes.constant("PositionHints", "SLOTS") + over);
+        appendPlain(Sizes.constant("segment.PositionHints", "SLOTS") + over);
         AtomicInteger reads = new AtomicInteger();
         disk.beforeNext(FileAccess.READ, "", file -> reads.incrementAndGet());
 
@@ -204,7 +204,7 @@ class LimitsTest extends LogFixture {
 
     @BothSides
     void aRenamedFolderKeepsALegalName(int over) {
-        int most = Sizes.constant("PartitionFolder", "MAX_NAME");
+        int most = Sizes.constant("segment.PartitionFolder", "MAX_NAME");
         int added = PartitionFolder.futureName(new TopicPartition("", 7)).length();
 
         String name = PartitionFolder.futureName(new TopicPartition("t".repeat(most - added + over), 7));

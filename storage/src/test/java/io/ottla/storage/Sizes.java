@@ -23,10 +23,10 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  */
 public final class Sizes {
     /** The window through which records are validated. */
-    public static final int READER_WINDOW = constant("batch.RecordReader", "WINDOW_BYTES");
+    public static final int READER_WINDOW = constant("batch.RecordWindow", "WINDOW_BYTES");
 
     /** What the validation copies behind a large value. */
-    public static final int READER_PEEK = constant("batch.RecordReader", "PEEK_BYTES");
+    public static final int READER_PEEK = constant("batch.RecordWindow", "PEEK_BYTES");
 
     /** Bytes of a whole batch. A batch that is one header shorter than a window leaves just room for the next header. */
     public static final Sizes BATCHES = around(
@@ -49,7 +49,7 @@ public final class Sizes {
             1 << 13,
             1 << 20,
             READER_PEEK,
-            constant("batch.RecordReader", "LARGE_VALUE_BYTES"),
+            constant("batch.RecordWindow", "LARGE_VALUE_BYTES"),
             READER_WINDOW);
 
     /** Bytes behind the last batch of a file. */
@@ -58,10 +58,10 @@ public final class Sizes {
     /** Entries of an index, in memory or in its file. */
     public static final Sizes INDEX_ENTRIES = around(
             1,
-            constant("SparseIndex", "GROUP"),
-            2 * constant("SparseIndex", "GROUP"),
-            constant("SparseIndex", "BLOCK"),
-            2 * constant("SparseIndex", "BLOCK"));
+            constant("segment.SparseIndex", "GROUP"),
+            2 * constant("segment.SparseIndex", "GROUP"),
+            constant("segment.SparseIndex", "BLOCK"),
+            2 * constant("segment.SparseIndex", "BLOCK"));
 
     /** Bytes of a key that compaction hashes: in words, and with the lowest byte of its length. */
     public static final Sizes KEYS = around(2, Long.BYTES, 2 * Long.BYTES, 1 << Byte.SIZE);

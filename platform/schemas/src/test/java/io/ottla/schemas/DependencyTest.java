@@ -24,7 +24,7 @@ class DependencyTest {
                     "com.networknt..",
                     "com.sun.management",
                     "org.apache.avro..",
-                    "org.mozilla.javascript",
+                    "org.mozilla.javascript..",
                     "org.jspecify..",
                     "org.slf4j",
                     "");

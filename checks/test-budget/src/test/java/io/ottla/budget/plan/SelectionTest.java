@@ -90,7 +90,7 @@ class SelectionTest {
                 .matcher(Files.readString(Checkout.ROOT.resolve("pom.xml")))
                 .results()
                 .map(module -> module.group(1))
-                .filter(module -> !module.matches("test-budget|.*-tests|fuzz|benchmarks"))
+                .filter(module -> !module.matches("checks/.*|multi-node-tests|benchmarks"))
                 .toList();
         List<String> parts =
                 CostTable.of(Checkout.ROOT).rows().stream().map(Cost::part).toList();
