@@ -9,6 +9,7 @@ import io.ottla.multinode.harness.Requirement;
 import io.ottla.multinode.harness.S3Server;
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,11 @@ class TieredStoragePageIT {
     private static final String DIRECTORY =
             "--set remote.log.storage.system.enable=true --set ottla.tier.url=file://$PWD/store";
 
+    /** Only objects with so many bytes of records get the storage class. */
+    private static final long CLASS_BYTES = 128 << 10;
+    /** The most that MinIO's headers and its encryption add to an object of that size. */
+    private static final long HEADER_BYTES = 8 << 10;
+
     /** MinIO has no other class beside STANDARD. */
     private static final String MINIO_CLASS = "REDUCED_REDUNDANCY";
 
@@ -114,16 +120,33 @@ class TieredStoragePageIT {
     private static void assertEncryptedWithClass(Path bucket) throws IOException {
         try (Stream<Path> files = Files.walk(bucket)) {
             List<Path> objects = files.filter(file -> file.endsWith("xl.meta")).toList();
-            assertThat(objects).anyMatch(file -> file.getParent().toString().endsWith(".log"));
+            assertThat(objects).anyMatch(file -> isPiece(file) && bytesOnDisk(file) > CLASS_BYTES + HEADER_BYTES);
             for (Path object : objects) {
                 String headers = Files.readString(object, StandardCharsets.ISO_8859_1);
                 assertThat(headers.contains("Encryption-Kms-Sealed-Key"))
                         .as("%s is encrypted", object)
                         .isTrue();
-                assertThat(headers.contains(MINIO_CLASS))
-                        .as("%s has the class", object)
-                        .isEqualTo(object.getParent().toString().endsWith(".log"));
+                long bytes = isPiece(object) ? bytesOnDisk(object) : 0;
+                if (bytes < CLASS_BYTES || bytes > CLASS_BYTES + HEADER_BYTES) {
+                    assertThat(headers.contains(MINIO_CLASS))
+                            .as("%s with %d bytes of records has the class", object, bytes)
+                            .isEqualTo(bytes > CLASS_BYTES);
+                }
             }
+        }
+    }
+
+    private static boolean isPiece(Path headers) {
+        return headers.getParent().toString().endsWith(".log");
+    }
+
+    private static long bytesOnDisk(Path headers) {
+        try (Stream<Path> files = Files.walk(headers.getParent())) {
+            return files.filter(Files::isRegularFile)
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
     }
 
