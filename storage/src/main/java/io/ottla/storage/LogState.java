@@ -50,6 +50,7 @@ public final class LogState {
     private LeaderEpochs epochs;
     private TieredView.@Nullable Link tier;
     private boolean epochsUnwritten;
+    private boolean hasDroppedEpoch;
     private long replacements;
     private volatile LogView view;
 
@@ -152,6 +153,12 @@ public final class LogState {
         return epochs;
     }
 
+    /** Forgets a last epoch that has no records. The next {@link #writeEpochs} makes that durable, or a power failure would give it the next records. */
+    public void dropEmptyEpoch() {
+        changeEpochs(epochs.truncateFromEnd(endOffset));
+        hasDroppedEpoch |= epochsUnwritten;
+    }
+
     /** Changes the epochs in memory. The next {@link #writeEpochs} checkpoints them. */
     public void changeEpochs(LeaderEpochs changed) {
         if (!changed.equals(epochs)) {
@@ -200,7 +207,11 @@ public final class LogState {
     public void writeEpochs(LeaderEpochs next) throws IOException {
         if (epochsUnwritten || !next.equals(epochs)) {
             // A tiered log fsyncs the file, because recovery cannot read the older epochs from local batches.
-            epochFile.write(next, config.tier().enabled());
+            epochFile.write(next, config.tier().enabled() || hasDroppedEpoch);
+            if (hasDroppedEpoch) {
+                context.disk().syncDirectory(directory);
+                hasDroppedEpoch = false;
+            }
             flush.epochsChanged();
             epochs = next;
             epochsUnwritten = false;

@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.disk.Disk;
 import io.ottla.storage.epoch.EpochStart;
 import io.ottla.storage.repair.LogRepair.Outcome;
 import io.ottla.storage.segment.Hole;
 import io.ottla.storage.segment.SegmentFiles;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -222,5 +226,23 @@ class DamageAtRecoveryTest extends DamagedLogFixture {
             assertThat(log.view().latestEpoch()).hasValue(9);
             disk.processGone();
         }
+    }
+
+    @Test
+    void anEpochWithoutRecordsDoesNotReturnOverTheOlderRecordsThatWereFetchedSince() throws IOException {
+        int older = log.view().latestEpoch().orElseThrow();
+        log.startLeaderEpoch(9);
+        Fixture.flush(log);
+        ByteBuffer fetched = ByteBuffer.wrap(batches.get(END - 1L).clone()).putLong(0, END);
+        log.appendAsFollower(MemoryRecords.readableRecords(fetched), 10, NOW);
+        try (FileChannel segment = disk.open(file(30, SegmentFiles.LOG), Disk.Mode.READ_WRITE)) {
+            segment.force(false);
+        }
+
+        disk.powerGone();
+        reopen();
+
+        assertThat(log.view().logEndOffset()).isEqualTo(END + 1);
+        assertThat(log.view().latestEpoch()).hasValue(older);
     }
 }

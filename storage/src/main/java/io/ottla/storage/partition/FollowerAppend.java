@@ -58,7 +58,7 @@ final class FollowerAppend {
     /** Drops a newer epoch in which this replica led but wrote nothing. Otherwise the fetched records would count as that epoch's. */
     private void dropEmptyEpochAbove(int epoch) {
         if (epoch >= 0 && epoch < log.epochs().latest().orElse(-1)) {
-            log.changeEpochs(log.epochs().truncateFromEnd(log.endOffset));
+            log.dropEmptyEpoch();
         }
     }
 }
