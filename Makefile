@@ -45,7 +45,7 @@ jars: compile
 	$(VERIFY) -q -T2 -DskipTests
 
 simulate:        ## the simulations alone, with SEEDS=n seeds each
-	$(SOME) -pl actors,coordinators,tier,connect,streams -Dtest='*Simulation' $(if $(SEEDS),-Dottla.seeds=$(SEEDS))
+	$(SOME) -pl actors,coordinators,tier,connect,streams,server -Dtest='*Simulation' $(if $(SEEDS),-Dottla.seeds=$(SEEDS))
 
 oracle:          ## Streams against the published Kafka Streams jars, SEEDS=n generated topologies from seed FIRST=n
 	$(SOME) -pl streams -Dtest=OracleTest -Dtest.jit= -Dottla.seeds=$(or $(SEEDS),20000) -Dottla.firstSeed=$(or $(FIRST),0)

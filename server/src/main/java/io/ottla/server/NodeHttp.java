@@ -35,6 +35,7 @@ import io.ottla.server.options.NodeSettings;
 import io.ottla.server.options.Roles;
 import io.ottla.server.parts.NodeParts;
 import io.ottla.server.parts.NodeTiers;
+import io.ottla.server.schedule.SchedulePart;
 import io.ottla.server.security.CertificatesInUse;
 import io.ottla.server.security.Exposure;
 import io.ottla.server.security.HttpAccess;
@@ -142,6 +143,10 @@ final class NodeHttp {
             checks.add(running.health());
             routes.add(Right.guard(running.routes()));
         }
+        SchedulePart scheduler = new SchedulePart(Broker.of(broker));
+        Part.Running scheduling = scheduler.start(parts.ownContext(scheduler.name(), clients, advertised));
+        resources.add(scheduling.stop());
+        routes.add(Right.guard(scheduling.routes()));
         NodeContracts contracts = parts.shared(
                 NodeContracts.class,
                 () -> new NodeContracts(parts.ownContext("contracts", clients, advertised), Broker.of(broker)));

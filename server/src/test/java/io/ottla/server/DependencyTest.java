@@ -1,5 +1,6 @@
 package io.ottla.server;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -9,6 +10,22 @@ import com.tngtech.archunit.lang.ArchRule;
 
 @AnalyzeClasses(packages = "io.ottla.server", importOptions = ImportOption.DoNotIncludeTests.class)
 class DependencyTest {
+    @ArchTest
+    static final ArchRule STATE_IS_PURE = classes()
+            .that()
+            .resideInAPackage("..schedule.state")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "..schedule.state",
+                    "io.ottla.limits.heap",
+                    "java.lang..",
+                    "java.util",
+                    "java.util.function",
+                    "java.util.stream",
+                    "org.jspecify..",
+                    "");
+
     @ArchTest
     static final ArchRule packagesFormNoCycle =
             slices().matching("io.ottla.(**)").should().beFreeOfCycles();

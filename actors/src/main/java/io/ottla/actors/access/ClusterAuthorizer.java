@@ -4,6 +4,7 @@ import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.security.Acls;
 import io.ottla.limits.conventions.LetterTopic;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.limits.logging.AuditLog;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,8 @@ import org.apache.kafka.common.internals.Topic;
 final class ClusterAuthorizer implements Authorizer {
     private static final Set<Operation> TOPIC_CHANGES =
             Set.of(Operation.CREATE, Operation.DELETE, Operation.ALTER, Operation.ALTER_CONFIGS);
+
+    private static final Resource SCHEDULED = Resource.topic(ScheduledTopic.NAME);
 
     private final AccessPolicy policy;
     private final Supplier<MetadataImage> metadata;
@@ -72,9 +75,21 @@ final class ClusterAuthorizer implements Authorizer {
         if (image.sequenceNr() == 0) {
             return Ruling.NOT_LOADED;
         }
+        if (resource.equals(SCHEDULED)) {
+            return ofScheduled(image, caller, operation);
+        }
         return resource.holdsLetters()
                 ? ofLetters(image, caller, operation, resource)
                 : byAcls(image, caller, operation, resource);
+    }
+
+    /** Each record needs the right to write its own topic, which the leader checks. Only administrators see the records of all writers. */
+    private Ruling ofScheduled(MetadataImage image, Caller caller, Operation operation) {
+        Ruling own = byAcls(image, caller, operation, SCHEDULED);
+        if (operation == Operation.WRITE) {
+            return own.isDenial() ? own : Ruling.BY_TARGETS;
+        }
+        return own.allowed() ? byAcls(image, caller, Operation.ALTER, Resource.CLUSTER) : own;
     }
 
     private Ruling ofLetters(MetadataImage image, Caller caller, Operation operation, Resource letters) {
@@ -140,7 +155,7 @@ final class ClusterAuthorizer implements Authorizer {
 
     private boolean needsClusterAction(Caller caller, Operation operation, Resource resource) {
         if (operation == Operation.WRITE) {
-            return resource.ownedByNodes()
+            return (resource.ownedByNodes() && !resource.equals(SCHEDULED))
                     || (resource.type() == Resource.Type.TOPIC && Topic.isInternal(resource.name()));
         }
         return resource.ownedByNodes() && TOPIC_CHANGES.contains(operation) && !isSuperUser(caller);

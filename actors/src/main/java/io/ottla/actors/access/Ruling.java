@@ -17,6 +17,7 @@ record Ruling(boolean allowed, String rule, Optional<Acl> acl) {
     static final Ruling DEFAULT_ALLOW = new Ruling(true, "DefaultAllow", Optional.empty());
     static final Ruling DEFAULT_DENY = new Ruling(false, "DefaultDeny", Optional.empty());
     static final Ruling NODES_ONLY = new Ruling(false, "NodesOnly", Optional.empty());
+    static final Ruling BY_TARGETS = new Ruling(true, "TopicOfEachScheduledRecord", Optional.empty());
     static final Ruling NOT_LOADED = new Ruling(false, "AclsNotLoaded", Optional.empty());
 
     static Ruling by(Acl acl) {

@@ -2,6 +2,7 @@ package io.ottla.actors.access;
 
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.security.Acls;
+import io.ottla.limits.conventions.ScheduledTopic;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.apache.kafka.common.internals.Topic;
  * <ul>
  *   <li>A record in Connect's topics can start a connector. Writing one needs ALTER on the cluster, as Connect's API does.
  *   <li>The transactional id of the registry or of Connect fences their writer. Using it needs the right to write their topic.
+ *   <li>The transactional ids that move scheduled records are for nodes.
  *   <li>A member of Connect's group suspends all connectors. Joining needs that right too.
  *   <li>A topic keeps out every name that differs only in dots and underscores. Taking the place of a topic that the nodes create
  *       needs ALTER on the cluster.
@@ -62,6 +64,7 @@ final class ServiceGuard implements Authorizer {
                 SCHEMAS.name(),
                 "_ottla_rest_members",
                 "_ottla_link_offsets",
+                ScheduledTopic.NAME,
                 Topic.GROUP_METADATA_TOPIC_NAME,
                 Topic.SHARE_GROUP_STATE_TOPIC_NAME,
                 Topic.TRANSACTION_STATE_TOPIC_NAME));
@@ -127,6 +130,10 @@ final class ServiceGuard implements Authorizer {
         }
         if (resource.type() == Resource.Type.TOPIC) {
             return connectTopics.contains(resource.name()) ? Optional.of(ADMINISTER) : Optional.empty();
+        }
+        if (resource.type() == Resource.Type.TRANSACTIONAL_ID
+                && resource.name().startsWith(ScheduledTopic.MOVER + "-")) {
+            return Optional.of(new Right(Operation.CLUSTER_ACTION, Resource.CLUSTER));
         }
         if (resource.equals(REGISTRY_ID)) {
             return Optional.of(new Right(Operation.WRITE, SCHEMAS));

@@ -53,7 +53,7 @@ record Problems(Backend backend, Call call) {
             case Trouble.LAG ->
                 may(AclResource.group(trouble.name())) && Backend.sees(call, LagGrowth.topicOf(trouble));
             case Trouble.APPLICATION -> may(AclResource.group(trouble.name()));
-            case Trouble.TRANSACTION -> Backend.sees(call, trouble.name());
+            case Trouble.TRANSACTION, Trouble.SCHEDULE -> Backend.sees(call, trouble.name());
             default -> may(AclResource.CLUSTER);
         };
     }

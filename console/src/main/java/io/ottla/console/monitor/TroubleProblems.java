@@ -114,6 +114,12 @@ public final class TroubleProblems {
                                 "An open transaction blocks " + name,
                                 "Let its producer end it, or abort it.")
                         .at("transactions", null);
+            case Trouble.SCHEDULE ->
+                new Problem(
+                                Diagnosis.CRITICAL,
+                                "Scheduled records for " + name + " are not delivered",
+                                "They are kept. Remove the cause, or cancel them; 'ottla scheduled list' shows them.")
+                        .at("topics", null);
             case Trouble.SECURITY ->
                 new Problem(Diagnosis.WARNING, "The security of node " + node + " needs attention", "")
                         .at("nodes", node);

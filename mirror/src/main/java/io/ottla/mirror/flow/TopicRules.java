@@ -1,6 +1,7 @@
 package io.ottla.mirror.flow;
 
 import io.ottla.limits.conventions.ContractSettings;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.mirror.flow.progress.PartitionProgress;
 import io.ottla.mirror.flow.settings.FlowSettings;
 import io.ottla.mirror.flow.settings.Plugins;
@@ -93,6 +94,7 @@ final class TopicRules implements AutoCloseable {
         return (heartbeats || topics.shouldReplicateTopic(topic))
                 && !policy.isInternalTopic(topic)
                 && !topic.equals(LINK_OFFSETS)
+                && !topic.equals(ScheduledTopic.NAME)
                 && !remote(topic).equals(CONNECT_PLACEMENT)
                 && !passedTarget(topic);
     }

@@ -70,6 +70,11 @@ public final class Units {
         }
     }
 
+    /** A time with its unit, in milliseconds. {@code name} is for the message of a refusal. */
+    public static long millis(String name, String value) {
+        return time(name, value, 1);
+    }
+
     private static long time(String name, String value, long stepMs) {
         Matcher amount = AMOUNT.matcher(value.strip());
         // A capital M could mean months.

@@ -24,6 +24,9 @@ public record Trouble(
     public static final String LAG = "lag";
     /** An open transaction holds back the readers of a topic. */
     public static final String TRANSACTION = "transaction";
+    /** Scheduled records are due, and cannot be delivered. The name is their topic. */
+    public static final String SCHEDULE = "schedule";
+
     /** A certificate or a security setting needs attention. */
     public static final String SECURITY = "security";
     /** The nodes of a part have settings that must be equal and are not. */

@@ -7,6 +7,7 @@ import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.protocol.Broker;
 import java.util.Comparator;
 import java.util.List;
@@ -80,9 +81,9 @@ public record ClusterView(Broker broker, MetadataImage image, Access access) {
         return policy().ofCreation(topic, access.permits(Operation.ALTER_CONFIGS, Resource.CLUSTER));
     }
 
-    /** Whether the caller may know of a topic. */
+    /** Whether the caller may know of a topic that it names. Producers need the leader of the scheduled records. */
     public boolean showsTopic(String topic) {
-        return allows(Operation.DESCRIBE, Resource.topic(topic));
+        return topic.equals(ScheduledTopic.NAME) || allows(Operation.DESCRIBE, Resource.topic(topic));
     }
 
     /** Like {@link #showsTopic} for a topic that the caller has not named: hiding it is not logged as a denial. */

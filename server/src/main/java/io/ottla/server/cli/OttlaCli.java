@@ -28,6 +28,7 @@ import io.ottla.server.cli.profile.ProfileCommand;
 import io.ottla.server.cli.records.GetCommand;
 import io.ottla.server.cli.records.ProduceCommand;
 import io.ottla.server.cli.records.TailCommand;
+import io.ottla.server.cli.schedule.ScheduledCommand;
 import io.ottla.server.cli.schema.SchemaCommand;
 import io.ottla.server.cli.streams.StreamsCommand;
 import io.ottla.server.cli.streams.StreamsRunCommand;
@@ -67,6 +68,7 @@ public final class OttlaCli {
             case "dev", "start" -> addNodeCommands(ottla);
             case "topic" -> root.addSubcommand(TopicCommand.tree(console));
             case "produce", "tail" -> addRecordCommands();
+            case "scheduled" -> root.addSubcommand(new ScheduledCommand(console));
             case "group" -> root.addSubcommand(GroupCommand.tree(console));
             case "schema" -> root.addSubcommand(SchemaCommand.tree(console));
             case "mirror" -> addMirrorCommands(ottla);
@@ -80,6 +82,7 @@ public final class OttlaCli {
                 addNodeCommands(ottla);
                 root.addSubcommand(TopicCommand.tree(console));
                 addRecordCommands();
+                root.addSubcommand(new ScheduledCommand(console));
                 root.addSubcommand(GroupCommand.tree(console));
                 root.addSubcommand(SchemaCommand.tree(console));
                 addMirrorCommands(ottla);

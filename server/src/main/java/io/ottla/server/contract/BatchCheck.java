@@ -20,24 +20,14 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The full check of one batch. It works in slices, between which other producers get the thread. One thread at a time. */
-final class BatchCheck implements AutoCloseable {
+/** The full check of one batch against its topic's contract. */
+final class BatchCheck implements Check {
     /** How long a batch waits for the registry. A contract that only counts delays a batch by about this much at most. */
     static final long REGISTRY_TIMEOUT_MS = 5_000;
 
     private static final long LONGEST_MS = 30_000;
     private static final long SLICE_MS = 20;
     private static final long DECOMPRESSOR_BYTES = 256 << 10;
-
-    /** What a slice has come to. */
-    enum Step {
-        /** There is a verdict. */
-        DONE,
-        /** The slice is used up. */
-        PAUSED,
-        /** A record may be wrong only because the node has not read the newest registrations. */
-        NEEDS_REGISTRY
-    }
 
     private final Contracts.Batch batch;
     private final Contract contract;
@@ -73,46 +63,50 @@ final class BatchCheck implements AutoCloseable {
         verdict = ContractSettings.isOn(batch.settings()) ? null : Verdict.PASSED;
     }
 
-    Contracts.Batch batch() {
+    @Override
+    public Contracts.Batch batch() {
         return batch;
     }
 
-    boolean refuses() {
+    @Override
+    public boolean refuses() {
         return contract.refuses();
     }
 
-    long arrivedMs() {
+    @Override
+    public long arrivedMs() {
         return arrivedMs;
     }
 
-    long deadlineMs() {
+    @Override
+    public long deadlineMs() {
         return deadlineMs;
     }
 
-    /** Whether a record has needed more than a brief check. */
-    boolean isSlow() {
+    @Override
+    public boolean isSlow() {
         return slow;
     }
 
-    /** The verdict, after {@link Step#DONE}. */
-    Verdict verdict() {
+    @Override
+    public Verdict verdict() {
         return Objects.requireNonNull(verdict);
     }
 
-    /** The node has read all that was registered before the batch came. */
-    void caughtUp() {
+    @Override
+    public void caughtUp() {
         upToDate = true;
         check = null;
     }
 
-    /** Ends the check, because the node cannot tell now. */
-    Step giveUp(String why) {
+    @Override
+    public Step giveUp(String why) {
         verdict = findings.undecided(why);
         return Step.DONE;
     }
 
-    /** Works for one slice, or for one record if that takes longer. */
-    Step advance() {
+    @Override
+    public Step advance() {
         long pauseAtMs = Uptime.ms() + SLICE_MS;
         while (verdict == null) {
             long nowMs = Uptime.ms();

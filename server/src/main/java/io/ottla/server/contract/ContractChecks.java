@@ -1,6 +1,7 @@
 package io.ottla.server.contract;
 
 import io.ottla.actors.time.Uptime;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.limits.fairness.Turns;
 import io.ottla.limits.heap.HeapShare;
 import io.ottla.limits.heap.ReadMemory;
@@ -11,7 +12,8 @@ import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.contract.Breach;
 import io.ottla.records.contract.Contract;
 import io.ottla.records.contract.ContractCheck;
-import io.ottla.server.contract.BatchCheck.Step;
+import io.ottla.server.contract.Check.Step;
+import io.ottla.server.schedule.Intake;
 import io.ottla.storage.append.Rejection;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -57,6 +59,7 @@ final class ContractChecks implements Contracts, AutoCloseable {
 
     private final RegistryView registry;
     private final ContractCounts counts;
+    private final Supplier<Intake> intake;
     private final ReadMemory memory = new ReadMemory(HeapShare.CONTRACT_CHECKS, HeapShare.CONTRACT_CHECKS.bytes());
     private final Turns turns = new Turns(TURNS);
 
@@ -70,9 +73,10 @@ final class ContractChecks implements Contracts, AutoCloseable {
     /** When a batch last waited for the registry in vain; forgotten when it answers. */
     private volatile long failedAtMs = Long.MIN_VALUE;
 
-    private record Waiting(BatchCheck check, Consumer<Verdict> then) {}
+    private record Waiting(Check check, Consumer<Verdict> then) {}
 
-    ContractChecks(RegistryView registry, ContractCounts counts) {
+    ContractChecks(RegistryView registry, ContractCounts counts, Supplier<Intake> intake) {
+        this.intake = intake;
         this.registry = registry;
         this.counts = counts;
         threads = new ThreadPoolExecutor(THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
@@ -94,15 +98,22 @@ final class ContractChecks implements Contracts, AutoCloseable {
         ClientConnection connection = batch.context().connection();
         Contract contract = Contract.of(batch.partition().topic(), batch.settings());
         KnownSchemas known = registry.peek();
+        boolean scheduled = contract.topic().equals(ScheduledTopic.NAME);
         if (known != null
+                && !scheduled
                 && !holds(connection, contract.topic())
                 && IdSkim.admits(batch.records().buffer(), contract, id -> known.hasAdmitted(contract, id))) {
             then.accept(Verdict.PASSED);
             return;
         }
         String principal = batch.context().caller().principal().toString();
-        Waiting waiting =
-                new Waiting(new BatchCheck(batch, contract, registry, memory.account(principal), counts), then);
+        Function<Batch, Check> ofContract = one -> new BatchCheck(
+                one, Contract.of(one.partition().topic(), one.settings()), registry, memory.account(principal), counts);
+        Waiting waiting = new Waiting(
+                scheduled
+                        ? new ScheduleCheck(batch, intake, ofContract, memory.account(principal))
+                        : ofContract.apply(batch),
+                then);
         Line line = lines.get(connection.id());
         if (line == null || !line.join(waiting)) {
             line = new Line(connection.id(), principal, waiting);
@@ -225,12 +236,12 @@ final class ContractChecks implements Contracts, AutoCloseable {
             topics.merge(waiting.check().batch().partition().topic(), 1, Integer::sum);
         }
 
-        private synchronized boolean isBehindRefused(BatchCheck check) {
+        private synchronized boolean isBehindRefused(Check check) {
             return left < refusedBefore.getOrDefault(check.batch().partition(), 0L);
         }
 
         void work(Waiting first) {
-            BatchCheck check = first.check();
+            Check check = first.check();
             (check.isSlow() ? slowTurns : turns)
                     .hold(principal, threads, () -> CompletableFuture.supplyAsync(() -> slice(check), threads))
                     .whenCompleteAsync(
@@ -238,14 +249,14 @@ final class ContractChecks implements Contracts, AutoCloseable {
                             threads);
         }
 
-        private Step slice(BatchCheck check) {
+        private Step slice(Check check) {
             if (closed) {
                 return check.giveUp("the node stops");
             }
             return isBehindRefused(check) ? check.giveUp("the batch before this one was refused") : check.advance();
         }
 
-        private Step failed(BatchCheck check, Throwable failure) {
+        private Step failed(Check check, Throwable failure) {
             log.error(
                     "the check of a contract failed partition={}", check.batch().partition(), failure);
             return check.giveUp("the check has failed; see the node's log");
@@ -261,7 +272,7 @@ final class ContractChecks implements Contracts, AutoCloseable {
 
         /** During an outage, batches do not wait one after another, and those of a contract that only counts do not wait at all. */
         private void awaitRegistry(Waiting first) {
-            BatchCheck check = first.check();
+            Check check = first.check();
             if (failedAtMs > check.arrivedMs() - (check.refuses() ? 0 : OUTAGE_MS)) {
                 proceed(first, check.giveUp(NO_REGISTRY));
                 return;

@@ -4,6 +4,7 @@ import akka.actor.Cancellable;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.limits.conventions.ContractSettings;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.parts.ContractCounts;
 import io.ottla.parts.ContractPreview;
 import io.ottla.parts.PartContext;
@@ -15,6 +16,7 @@ import io.ottla.records.contract.Contract;
 import io.ottla.registry.api.RegistryPart;
 import io.ottla.registry.store.RegistrySettings;
 import io.ottla.server.options.PartSettings;
+import io.ottla.server.schedule.Intake;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -48,11 +50,9 @@ public final class NodeContracts implements ContractSchemas, AutoCloseable {
         counts = ContractCounts.of(node);
         servesItself = node.settings(PartSettings.CLIENTS).getString("bootstrap.servers") == null;
         registry = new RegistryView(() -> servesItself ? RegistryPart.reader(node) : RegistryPart.separate(node));
-        checks = new ContractChecks(registry, counts);
+        checks = new ContractChecks(registry, counts, () -> new Intake(broker));
         node.export(this::metrics);
-        if (servesItself) {
-            ContractPreview.of(node).use(this::refusal);
-        }
+        ContractPreview.of(node).use(servesItself ? this::refusal : NodeContracts::refusalElsewhere);
         tending = node.system()
                 .scheduler()
                 .scheduleWithFixedDelay(
@@ -84,6 +84,24 @@ public final class NodeContracts implements ContractSchemas, AutoCloseable {
     }
 
     private Optional<String> refusal(String principal, String client, ProducerRecord<byte[], byte[]> record) {
+        if (record.topic().equals(ScheduledTopic.NAME)) {
+            try {
+                return new Intake(broker).preview(principal, record).flatMap(later -> breach(principal, client, later));
+            } catch (IllegalArgumentException refused) {
+                return Optional.of(String.valueOf(refused.getMessage()));
+            }
+        }
+        return breach(principal, client, record);
+    }
+
+    /** The other cluster may be one that would store a scheduled record, and never deliver it. */
+    private static Optional<String> refusalElsewhere(
+            String principal, String client, ProducerRecord<byte[], byte[]> record) {
+        return Optional.of("This node serves another cluster, and schedules no records there")
+                .filter(_ -> record.topic().equals(ScheduledTopic.NAME));
+    }
+
+    private Optional<String> breach(String principal, String client, ProducerRecord<byte[], byte[]> record) {
         MetadataImage image = broker.metadata().image();
         Map<String, String> settings = image.config(ConfigResource.topic(record.topic()));
         if (!ContractSettings.isOn(settings)) {

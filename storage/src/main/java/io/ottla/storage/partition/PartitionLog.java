@@ -1,5 +1,6 @@
 package io.ottla.storage.partition;
 
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.storage.AppendChunk;
 import io.ottla.storage.Arrivals;
 import io.ottla.storage.FlushTicket;
@@ -40,6 +41,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.TimestampType;
@@ -166,7 +168,11 @@ public final class PartitionLog implements AutoCloseable {
     public AppendResult appendAsLeader(MemoryRecords records, AppendContext append, @Nullable Rejected objection) {
         requireOpen();
         ByteBuffer buffer = records.buffer();
-        Validation validation = log.context.validators().get().validate(buffer, append, log.config, log.endOffset);
+        // A scheduled record gets its key when it is taken. Without it, the lack of a key would hide the objection.
+        LogConfig rules = objection != null && log.partition.topic().equals(ScheduledTopic.NAME)
+                ? log.config.toBuilder().cleanupPolicy(Set.of()).build()
+                : log.config;
+        Validation validation = log.context.validators().get().validate(buffer, append, rules, log.endOffset);
         if (validation instanceof Validation.Invalid invalid) {
             return invalid.rejected();
         }

@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.actors.metadata.tier.TopicBackup;
 import io.ottla.limits.conventions.LetterTopic;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.limits.level.Capability;
 import io.ottla.tier.format.BackupKey;
 import io.ottla.tier.format.Keyring;
@@ -140,7 +141,9 @@ public record BackupSettings(
 
     /** Whether a topic's records are never copied, because the saved state has their content. */
     public static boolean isState(String topic) {
-        return Topic.isInternal(topic) || topic.startsWith("_ottla_") || topic.equals("_schemas");
+        return Topic.isInternal(topic)
+                || (topic.startsWith("_ottla_") && !topic.equals(ScheduledTopic.NAME))
+                || topic.equals("_schemas");
     }
 
     /** How the backup treats this topic. A dead-letter topic has records of its jobs' topic, so that topic's rules cover it too. */

@@ -2,6 +2,8 @@ package io.ottla.integration.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ottla.limits.conventions.ScheduledTopic;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -22,6 +24,48 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 @Tag("part:security")
 class StreamRightsTest extends SecuredHttpNodes {
+    @Test
+    void scheduledRecordsNeedTheRightOnTheirTopicAndBelongToTheirWriter() throws Exception {
+        expect(201, "admin", "POST " + v3 + "/topics", "{'topic_name':'a-later','partitions_count':1}");
+        grant("dave", "TOPIC", "a-later", "WRITE");
+        grant("dave", "TOPIC", ScheduledTopic.NAME, "READ");
+        awaitMetadataOnBothNodes();
+        String produce = "POST " + v3 + "/topics/a-later/records";
+        String tomorrow = "{'delay_ms':86400000,'schedule_id':'same'," + RECORD.substring(1);
+        for (String user : List.of("alice", "dave")) {
+            soon().until(() -> send(1, user, produce, tomorrow).body(), body -> body.contains("schedule_number"));
+        }
+
+        for (int node = 1; node <= 2; node++) {
+            assertThat(send(node, "admin", "GET /scheduled", "").body()).contains("User:alice", "User:dave");
+            assertThat(send(node, "dave", "GET /scheduled", "").body())
+                    .contains("User:dave")
+                    .doesNotContain("alice");
+            assertThat(send(node, "bob", "GET /scheduled", "").body()).contains("\"total\":0");
+        }
+        long ofAlice = new ObjectMapper()
+                .readTree(expect(200, "alice", "GET /scheduled", ""))
+                .at("/records/0/number")
+                .asLong();
+        expect(404, "dave", "DELETE /scheduled?topic=a-later&number=" + ofAlice, "");
+        expect(403, "dave", "DELETE /scheduled?topic=a-later&id=same&writer=alice", "");
+        expect(403, "dave", "GET /scheduled?writer=alice", "");
+        expect(403, "dave", "GET /scheduled/node", "");
+        expect(403, "dave", "GET " + v3 + "/topics/" + ScheduledTopic.NAME + "/records?from=beginning", "");
+        expect(403, "bob", produce, tomorrow);
+        // The leader checks a Kafka client's record in the same way.
+        String headers =
+                "{'headers':[{'name':'ottla.schedule.topic','value':'YS1vcmRlcnM='},{'name':'ottla.schedule.delay.ms','value':'MA=='}]}";
+        assertThat(send(1, "dave", "POST " + v3 + "/topics/" + ScheduledTopic.NAME + "/records", headers)
+                        .body())
+                .contains("User:dave is not authorized", "WRITE on topic a-orders");
+
+        expect(200, "dave", "DELETE /scheduled?topic=a-later&id=same", "");
+        expect(200, "admin", "DELETE /scheduled?topic=a-later&id=same&writer=alice", "");
+        send(1, "dave", produce, "{'delay_ms':0," + RECORD.substring(1));
+        awaitBody("admin", "GET /console/api/topics/a-later/records", "hello");
+    }
+
     @Test
     void aMembersStreamEndsWhenItsGroupIsDenied() throws Exception {
         String members = v3 + "/consumer-groups/a-denied/members";

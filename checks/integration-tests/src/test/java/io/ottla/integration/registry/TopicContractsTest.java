@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.source.Bystanders;
 import io.ottla.integration.SmallClusters;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.schemas.Framing;
 import io.ottla.serdes.avro.AvroSerializer;
 import io.ottla.server.cli.Ran;
@@ -91,6 +92,37 @@ class TopicContractsTest {
         try (RawProducer free = topic("free")) {
             assertAccepted(free.produce(RawProducer.values(TEXT)));
         }
+    }
+
+    @Test
+    void aScheduledRecordKeepsItsTopicsContractAndIsStoredOnceThoughItIsRetried() throws Exception {
+        topic("later", VALUES, CONTENT).close();
+        create("later-free", List.of(1));
+        create(ScheduledTopic.NAME, List.of(1));
+        SimpleRecord good = scheduled("later", avro("later", order("Later", 0)));
+        try (RawProducer raw = new RawProducer(cluster.bootstrapServers(1), ScheduledTopic.NAME)) {
+            await().untilAsserted(() -> assertThat(
+                            raw.produce(scheduled("later-free", TEXT), good, scheduled("later", TEXT))
+                                    .recordErrors())
+                    .singleElement()
+                    .matches(error -> error.batchIndex() == 2
+                            && error.batchIndexErrorMessage().contains("The value names")));
+
+            MemoryRecords batch =
+                    MemoryRecords.withIdempotentRecords(Compression.gzip().build(), 4_711, (short) 0, 0, good, good);
+            PartitionProduceResponse first = raw.send(batch).receive();
+            assertAccepted(first);
+            assertThat(raw.send(batch).receive().baseOffset()).isEqualTo(first.baseOffset());
+        }
+        // The first record is the one by which the topic was found ready.
+        assertThat(cluster.awaitRecords("later", 3)).hasSize(3);
+    }
+
+    private static SimpleRecord scheduled(String topic, byte[] value) {
+        var record =
+                ScheduledTopic.wrap(new ProducerRecord<byte[], byte[]>(topic, value), ScheduledTopic.DELAY_MS, 0, null);
+        return new SimpleRecord(
+                System.currentTimeMillis(), null, value, record.headers().toArray());
     }
 
     @Test

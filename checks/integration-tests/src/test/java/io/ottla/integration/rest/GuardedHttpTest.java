@@ -253,8 +253,9 @@ class GuardedHttpTest {
         String byTheirParts =
                 "(/contexts/\\{context})?(/(subjects|config|mode)(/.*)?)?|/connector(s|-standby).*|/admin/loggers/.*"
                         + "|/tier/(restores|take-overs|repairs|flushes)";
-        String recordsAndGroups = v3 + "/(topics/\\{\\w+}/records.*|(consumer|share)-groups/.*)|/(topics|consumers)/.*"
-                + "|/console/api/(group.*|topics/\\{topic}/(records|send-back)|transactions/abort)";
+        String recordsAndGroups =
+                v3 + "/(topics/\\{\\w+}/records.*|(consumer|share)-groups/.*)|/(topics|consumers)/.*|/scheduled.*"
+                        + "|/console/api/(group.*|topics/\\{topic}/(records|send-back)|transactions/abort)";
         String changingNoneOfThese =
                 "(/contexts/\\{context})?/compatibility/.*|/connector-plugins/.*|/tier/checks|/checks.*"
                         + "|.*:ticket|/streams/.*|/console/(api/elections|sign-in|sign-out)";

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.integration.tier.TieredTopic;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.testkit.OttlaCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
@@ -312,6 +314,35 @@ class WholeBackupTest {
             assertThat(fresh.offset("app", "rows")).isEqualTo(10);
             assertThat(fresh.offset("slow", "short")).isEqualTo(6);
             assertThat(fresh.read("my-offsets")).hasSize(2).anyMatch(one -> one.endsWith("{\"row\":10}"));
+        }
+    }
+
+    @Test
+    void aRestoreDeliversWhatWasPendingEvenIfTheStoreLacksItsDelivery() throws Exception {
+        String restore;
+        try (BackupSite old = BackupSite.of(nodes())) {
+            restore = old.restore();
+            old.create("mails", 1, Map.of());
+            Operator operator = new Operator(old.cluster());
+            operator.typing("next week\n", 0, "produce mails --delay 7d --id kept");
+            operator.typing("before\n", 0, "produce mails --delay 0s");
+            old.cluster().awaitRecords("mails", 1);
+            operator.typing("around the flush\n", 0, "produce mails --delay 5s");
+            old.tier(0, "flush");
+            old.cluster().awaitRecords("mails", 2);
+            operator.typing("after the flush\n", 0, "produce mails --delay 0s");
+            old.cluster().awaitRecords("mails", 3);
+            old.tier(0, "flush --topic " + ScheduledTopic.NAME);
+        }
+        try (BackupSite fresh = BackupSite.of(nodes())) {
+            assertThat(fresh.tier(0, restore)).contains("What was pending then is delivered");
+
+            assertThat(fresh.cluster().awaitRecords("mails", 2))
+                    .extracting(ConsumerRecord::value)
+                    .containsExactly("before", "around the flush");
+            assertThat(Ran.command("scheduled list --url " + fresh.cluster().httpUrl(), "")
+                            .output())
+                    .contains("kept");
         }
     }
 

@@ -3,6 +3,7 @@ package io.ottla.http.rest.v3;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.http.rest.format.Scalars;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -20,8 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param record as the producer takes it
  * @param key what is told of its key
  * @param value what is told of its value
+ * @param schedule when it is due; null if it is sent to its topic now
  */
-record Outgoing(ProducerRecord<byte[], byte[]> record, DataPart key, DataPart value) {
+record Outgoing(
+        ProducerRecord<byte[], byte[]> record,
+        DataPart key,
+        DataPart value,
+        @Nullable Schedule schedule) {
     private static final int NEGATIVE_PARTITION = 40402;
     private static final Set<String> HEADER_FIELDS = Set.of("name", "value");
 
@@ -32,6 +38,9 @@ record Outgoing(ProducerRecord<byte[], byte[]> record, DataPart key, DataPart va
             "value",
             "headers",
             "timestamp",
+            "deliver_at",
+            "delay_ms",
+            "schedule_id",
             "id",
             "cluster_id",
             "topic_name",
@@ -62,17 +71,55 @@ record Outgoing(ProducerRecord<byte[], byte[]> record, DataPart key, DataPart va
                 new ProducerRecord<>(
                         topic, partition, timestamp(request), key.bytes(), value.bytes(), headers(request)),
                 key,
-                value);
+                value,
+                schedule(request));
+    }
+
+    /** When a record is due, and the id by which its writer can replace or cancel it. */
+    record Schedule(long dueMs, @Nullable String id) {}
+
+    private static @Nullable Schedule schedule(JsonNode request) {
+        String at = wholeOrText(request, "deliver_at");
+        String delayMs = wholeOrText(request, "delay_ms");
+        String id = Fields.text(request, "schedule_id").orElse(null);
+        if (at == null && delayMs == null && id == null) {
+            return null;
+        }
+        if (timestamp(request) != null) {
+            throw HttpError.of(400, "A scheduled record gets the time of its delivery; leave out the field timestamp");
+        }
+        try {
+            return new Schedule(ScheduledTopic.dueMs(at, delayMs, System.currentTimeMillis()), id);
+        } catch (IllegalArgumentException refused) {
+            throw HttpError.of(400, String.valueOf(refused.getMessage()));
+        }
+    }
+
+    private static @Nullable String wholeOrText(JsonNode request, String name) {
+        return Scalars.longValue(request.path(name))
+                .map(String::valueOf)
+                .or(() -> Fields.text(request, name))
+                .orElse(null);
+    }
+
+    /** What the producer gets. */
+    ProducerRecord<byte[], byte[]> toSend() {
+        return schedule == null
+                ? record
+                : ScheduledTopic.wrap(record, ScheduledTopic.AT, schedule.dueMs(), schedule.id());
     }
 
     /** The answer to the client when the record is in the log. */
     ObjectNode acknowledge(ObjectNode answer, String clusterId, RecordMetadata sent) {
-        answer.put("cluster_id", clusterId)
-                .put("topic_name", sent.topic())
-                .put("partition_id", sent.partition())
-                .put("offset", sent.offset());
-        if (sent.hasTimestamp()) {
-            answer.put("timestamp", Instant.ofEpochMilli(sent.timestamp()).toString());
+        answer.put("cluster_id", clusterId).put("topic_name", record.topic());
+        if (schedule != null) {
+            answer.put("deliver_at", Instant.ofEpochMilli(schedule.dueMs()).toString())
+                    .put("schedule_number", sent.offset());
+        } else {
+            answer.put("partition_id", sent.partition()).put("offset", sent.offset());
+            if (sent.hasTimestamp()) {
+                answer.put("timestamp", Instant.ofEpochMilli(sent.timestamp()).toString());
+            }
         }
         key.tell(answer, "key");
         value.tell(answer, "value");

@@ -71,7 +71,7 @@ final class RecordProducer {
                 throw HttpError.coded(UNKNOWN_TOPIC_OR_PARTITION, "This server does not host this topic-partition.");
             }
             throttle.admit(outgoing.record());
-            return inOrder.send(outgoing.record()).thenApply(sent -> outgoing.acknowledge(answer, clusterId, sent));
+            return inOrder.send(outgoing.toSend()).thenApply(sent -> outgoing.acknowledge(answer, clusterId, sent));
         } catch (HttpError refusal) {
             return CompletableFuture.failedFuture(refusal);
         }

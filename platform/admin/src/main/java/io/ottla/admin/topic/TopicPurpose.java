@@ -1,5 +1,6 @@
 package io.ottla.admin.topic;
 
+import io.ottla.limits.conventions.ScheduledTopic;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,6 +27,9 @@ public final class TopicPurpose {
             Map.entry(
                     "_ottla_link_offsets",
                     "It holds the group offsets that links have copied. Without it links cannot tell them from local commits."),
+            Map.entry(
+                    ScheduledTopic.NAME,
+                    "It holds the records that wait for their time. Without it they are never delivered."),
             Map.entry(CONNECT + "configs", "It holds the settings of all connectors. Without it they are gone."),
             Map.entry(
                     CONNECT + "offsets",

@@ -25,6 +25,9 @@ public enum HeapShare {
     /** The streams and members of the HTTP port, without their records. */
     HTTP_READERS,
 
+    /** The index of the records that wait for their time. */
+    SCHEDULED_RECORDS,
+
     /** Open connections to the Kafka port. */
     CONNECTIONS(Kind.WORK, 10),
     /** Parsed requests of the Kafka port and their responses, until these are written. */

@@ -22,7 +22,10 @@ public enum Capability {
     /** A contract can admit only the newest versions, and demand formats. Older versions would store the records that break that. */
     STRICTER_CONTRACTS(6),
     /** Controllers note that the cluster runs, and a start skips ids by the time since. Older versions note nothing. */
-    SAFE_STARTS(6);
+    SAFE_STARTS(6),
+
+    /** Records wait for their time in a topic of their own. Older versions would store them unchecked, and deliver none. */
+    SCHEDULED_RECORDS(6);
 
     /** The level of a new cluster, and the highest that this version reads. */
     public static final int NEWEST_LEVEL = 6;

@@ -59,11 +59,13 @@ class MonitoringDocsTest {
     private List<String> withThoseOfOtherCollectors() {
         List<String> all = new ArrayList<>(names);
         all.add(CertificateFamilies.expiry(Map.of()).getMetadata().getName());
-        // The tests of Connect, Mirror and the balancer scrape these.
+        // The tests of Connect, Mirror, scheduled records and the balancer scrape these.
         all.addAll(List.of(
                 "ottla_connect_stalled_seconds",
                 "ottla_mirror_stalled_seconds",
                 "ottla_mirror_left_behind_records",
+                "ottla_scheduled_undeliverable_records",
+                "ottla_scheduled_late_seconds",
                 "ottla_balance_unmet"));
         return all;
     }

@@ -10,7 +10,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
-/** Checks producers' batches against their topics' data contracts. Event loops call it, so it does not block. */
+/** Checks producers' batches against their topics' data contracts, and takes scheduled records. Event loops call it, so it does not block. */
 public interface Contracts {
     /** Admits every batch. */
     Contracts NONE = (batch, then) -> then.accept(Verdict.PASSED);
@@ -35,10 +35,19 @@ public interface Contracts {
      *
      * @param objection null if the batch may be stored
      * @param answered is told what the partition answers
+     * @param stored the batch that is stored in the place of a batch of scheduled records
      */
-    record Verdict(AppendResult.@Nullable Rejected objection, Consumer<AppendReply> answered) {
+    record Verdict(
+            AppendResult.@Nullable Rejected objection,
+            Consumer<AppendReply> answered,
+            @Nullable MemoryRecords stored) {
         /** Nothing is wrong. */
         public static final Verdict PASSED = new Verdict(null, answer -> {});
+
+        /** A verdict on a batch that stays as it is. */
+        public Verdict(AppendResult.@Nullable Rejected objection, Consumer<AppendReply> answered) {
+            this(objection, answered, null);
+        }
     }
 
     /** Gives exactly one verdict, on any thread. A connection's batches for one topic get theirs in order. */

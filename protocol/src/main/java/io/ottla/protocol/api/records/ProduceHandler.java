@@ -14,6 +14,7 @@ import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.reply.Reply;
 import io.ottla.limits.conventions.ContractSettings;
 import io.ottla.limits.conventions.OwnField;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
@@ -26,6 +27,7 @@ import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.AppendResult;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
@@ -172,8 +174,11 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                     startsTransactional(batches) ? check(context.version(), request, target, batches) : null;
             Map<String, String> settings = image.config(ConfigResource.topic(target.topic()));
             boolean bound = ContractSettings.isOn(settings);
-            if ((!bound && !contracts.holds(context.connection(), target.topic()))
-                    || hasDeadLetters(context, request)) {
+            boolean unchecked = target.topic().equals(ScheduledTopic.NAME)
+                    ? context.clientId().equals(ScheduledTopic.MOVER) && isNode(context)
+                    : (!bound && !contracts.holds(context.connection(), target.topic()))
+                            || hasDeadLetters(context, request);
+            if (unchecked) {
                 handle.get().tell(command(request, target, batches, check, null));
                 return;
             }
@@ -191,7 +196,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                     verdict -> {
                         context.buffer().release();
                         target.whenAnswered(verdict.answered());
-                        handle.get().tell(command(request, target, batches, check, verdict.objection()));
+                        MemoryRecords stored = Objects.requireNonNullElse(verdict.stored(), batches);
+                        handle.get().tell(command(request, target, stored, check, verdict.objection()));
                     });
         }
     }
@@ -201,8 +207,11 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         return OwnField.of(request, 1)
                         .filter(field -> field.get() == ShareTags.DEAD_LETTERS)
                         .isPresent()
-                && (context.caller().node()
-                        || access(broker, context).allows(Operation.CLUSTER_ACTION, Resource.CLUSTER));
+                && isNode(context);
+    }
+
+    private boolean isNode(RequestContext context) {
+        return context.caller().node() || access(broker, context).allows(Operation.CLUSTER_ACTION, Resource.CLUSTER);
     }
 
     private static Partition.Append command(

@@ -4,6 +4,8 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.Controller.TopicResult;
 import io.ottla.actors.controller.Controller.TopicsChanged;
+import io.ottla.limits.conventions.ScheduledTopic;
+import io.ottla.limits.level.Capability;
 import io.ottla.limits.logging.RateLimitedLog;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ClusterView;
@@ -63,7 +65,13 @@ public final class AutoTopicCreation {
             if (cluster.image().topics().topic(name).isPresent() || !cluster.showsTopic(name) || !mayExist(name)) {
                 continue;
             }
-            if (!cluster.allowsOnClusterOrTopic(Operation.CREATE, name)) {
+            if (name.equals(ScheduledTopic.NAME)) {
+                if (cluster.image().allows(Capability.SCHEDULED_RECORDS)) {
+                    result.add(name);
+                } else {
+                    refused.put(name, Errors.INVALID_TOPIC_EXCEPTION);
+                }
+            } else if (!cluster.allowsOnClusterOrTopic(Operation.CREATE, name)) {
                 refused.put(name, Errors.TOPIC_AUTHORIZATION_FAILED);
             } else if (breaksRule(cluster, name)) {
                 refused.put(name, Errors.POLICY_VIOLATION);

@@ -5,13 +5,14 @@ import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.coordinators.share.ShareStateTopic;
+import io.ottla.limits.conventions.ScheduledTopic;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
 
-/** How the topics are made in which coordinators keep their state. */
+/** How the topics are made in which coordinators keep their state, and that of the scheduled records. */
 final class InternalTopics {
     private static final String MIN_ISR = "transaction.state.log.min.isr";
 
@@ -23,6 +24,7 @@ final class InternalTopics {
             case Topic.GROUP_METADATA_TOPIC_NAME -> Optional.of(groups(settings));
             case Topic.TRANSACTION_STATE_TOPIC_NAME -> Optional.of(transactions(settings, image));
             case ShareStateTopic.NAME -> Optional.of(ShareStateTopic.of(settings, image));
+            case ScheduledTopic.NAME -> Optional.of(scheduled());
             default -> Optional.empty();
         };
     }
@@ -46,6 +48,26 @@ final class InternalTopics {
                         : wanted.replicationFactor(),
                 wanted.assignments(),
                 configs);
+    }
+
+    /** No default of the brokers may empty it, refuse what a writer's own topic would take, or bring delivered records back. */
+    private static NewTopic scheduled() {
+        return new NewTopic(
+                ScheduledTopic.NAME,
+                1,
+                TopicCreations.UNTOLD,
+                Map.of(),
+                Map.of(
+                        TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT,
+                        TopicConfig.DELETE_RETENTION_MS_CONFIG, "86400000",
+                        TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, "1",
+                        TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(16 << 20),
+                        TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, Long.toString(Long.MAX_VALUE),
+                        // A restore goes back to before the newest tombstones, and needs their records.
+                        TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, "21600000",
+                        TopicConfig.SEGMENT_BYTES_CONFIG, Integer.toString(64 << 20),
+                        TopicConfig.SEGMENT_MS_CONFIG, "86400000",
+                        TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false"));
     }
 
     private static NewTopic groups(BrokerSettings settings) {

@@ -2,6 +2,7 @@ package io.ottla.protocol.api.topic;
 
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.reply.Reply;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
@@ -86,13 +87,16 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
         return !topic.topicId().equals(Uuid.ZERO_UUID);
     }
 
+    /** The topic of scheduled records comes with its first use, whatever the settings of broker and client. A mover creates no topic. */
     private Set<String> autoCreated(RequestContext context, MetadataRequestData request) {
         Set<String> names = new LinkedHashSet<>();
-        if (!isAll(context, request)
-                && request.allowAutoTopicCreation()
-                && !REST_PRODUCER.equals(context.clientId())
-                && broker.settings().get().getBoolean("auto.create.topics.enable")) {
-            request.topics().stream().filter(topic -> !isById(topic)).forEach(topic -> names.add(topic.name()));
+        if (!isAll(context, request) && !ScheduledTopic.MOVER.equals(context.clientId())) {
+            boolean any = request.allowAutoTopicCreation()
+                    && !REST_PRODUCER.equals(context.clientId())
+                    && broker.settings().get().getBoolean("auto.create.topics.enable");
+            request.topics().stream()
+                    .filter(topic -> !isById(topic) && (any || ScheduledTopic.NAME.equals(topic.name())))
+                    .forEach(topic -> names.add(topic.name()));
         }
         return names;
     }

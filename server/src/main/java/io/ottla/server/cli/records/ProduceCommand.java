@@ -1,5 +1,9 @@
 package io.ottla.server.cli.records;
 
+import io.ottla.actors.metadata.Feature;
+import io.ottla.limits.conventions.ScheduledTopic;
+import io.ottla.limits.level.Capability;
+import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
@@ -96,6 +100,9 @@ public final class ProduceCommand implements Callable<Integer> {
     @Mixin
     private ReplayOptions replay;
 
+    @Mixin
+    private ScheduleOptions schedule;
+
     /** The codecs of Kafka. */
     enum Codec {
         NONE,
@@ -112,6 +119,7 @@ public final class ProduceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         requireAcks();
+        schedule.check();
         if (replay.isOn() && (keySeparator != null || nullMarker != null)) {
             throw new UsageError(
                     "--json cannot be combined with --key-separator or --null; its lines have keys and nulls");
@@ -122,6 +130,9 @@ public final class ProduceCommand implements Callable<Integer> {
         RecordParser parser =
                 new RecordParser(topic, partition, keySeparator, nullMarker, KeyValues.parseAll("--header", headers));
         cluster.requireBroker();
+        if (schedule.isOn()) {
+            requireScheduling();
+        }
         RecordLines records = new RecordLines(parser, replay, encoding, cluster, topic, console.err());
         Map<String, Object> settings = producerSettings();
         boolean acknowledged = !"0"
@@ -140,11 +151,23 @@ public final class ProduceCommand implements Callable<Integer> {
                     new BatchGuard(producer, progress, compressed, () -> Topics.maxMessageBytes(cluster, topic));
             sendAll(lines, parser, records, guard, progress, () -> partitions(producer));
         }
-        progress.end();
+        progress.end(schedule.summary());
         if (replay.sendsBack()) {
             endSendingBack(records);
         }
         return 0;
+    }
+
+    /** Any other cluster would store the records, and never deliver them. */
+    private void requireScheduling() {
+        try (Admin admin = cluster.admin()) {
+            var level = Await.result(admin.describeFeatures().featureMetadata())
+                    .finalizedFeatures()
+                    .get(Feature.OTTLA_VERSION.key());
+            if (level == null || !Capability.SCHEDULED_RECORDS.isAllowedAt(level.maxVersionLevel())) {
+                throw new CommandFailure(ScheduledTopic.NEEDS_LEVEL);
+            }
+        }
     }
 
     private void endSendingBack(RecordLines records) {
@@ -196,9 +219,9 @@ public final class ProduceCommand implements Callable<Integer> {
         });
     }
 
-    private static void send(byte[] line, long number, RecordLines records, BatchGuard guard, IntSupplier partitions) {
+    private void send(byte[] line, long number, RecordLines records, BatchGuard guard, IntSupplier partitions) {
         try {
-            records.parse(line, number, partitions).ifPresent(record -> guard.send(record, number));
+            records.parse(line, number, partitions).ifPresent(record -> guard.send(schedule.apply(record), number));
         } catch (CommandFailure e) {
             throw new CommandFailure("line " + number + ": " + e.getMessage(), e);
         }

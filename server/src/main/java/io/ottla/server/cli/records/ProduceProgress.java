@@ -83,9 +83,9 @@ final class ProduceProgress {
     }
 
     /** Everything is answered: says what was done. */
-    void end() {
+    void end(String remark) {
         if (!quiet) {
-            console.err().println((reportedNanos > startedNanos ? "\r" : "") + summary());
+            console.err().println((reportedNanos > startedNanos ? "\r" : "") + summary() + remark);
         }
     }
 

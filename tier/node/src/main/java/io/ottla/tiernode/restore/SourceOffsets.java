@@ -1,6 +1,7 @@
 package io.ottla.tiernode.restore;
 
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.tier.read.BackupRecords;
 import io.ottla.tier.read.Loader;
 import io.ottla.tier.restore.FoundPartition;
@@ -36,6 +37,9 @@ final class SourceOffsets {
     static FoundTopic rewound(
             Steps steps, Loader loader, FoundTopic topic, Optional<RestorePoint.Saved> chosen, RestorePoint point)
             throws IOException {
+        if (topic.name().equals(ScheduledTopic.NAME)) {
+            return scheduledAt(steps, topic, chosen.or(point::oldest));
+        }
         if (!areIn(topic, loader)) {
             return topic;
         }
@@ -60,6 +64,27 @@ final class SourceOffsets {
                     "connector",
                     connector,
                     "the store has no offset that is old enough for a part of its source, so it begins anew there");
+        }
+        return cut;
+    }
+
+    /** The tombstones of scheduled records are positions too. Later ones may stand for deliveries that the store lacks. */
+    private static FoundTopic scheduledAt(Steps steps, FoundTopic topic, Optional<RestorePoint.Saved> state) {
+        if (state.filter(one -> one.topics().containsKey(topic.folder())).isEmpty()) {
+            steps.note(
+                    "topic",
+                    topic.name(),
+                    "no state is old enough to take it back, so its last deliveries may be lost with their topics' newest records");
+            return topic;
+        }
+        FoundTopic cut = cut(topic, state);
+        if (!cut.ends().equals(topic.ends())) {
+            steps.note(
+                    "topic",
+                    topic.name(),
+                    "it goes back to "
+                            + Instant.ofEpochMilli(state.orElseThrow().index().savedMs())
+                            + ". What was pending then is delivered, also if it was delivered or cancelled since. What was scheduled since is lost");
         }
         return cut;
     }

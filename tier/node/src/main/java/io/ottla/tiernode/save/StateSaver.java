@@ -12,6 +12,7 @@ import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.time.Uptime;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.registry.store.RegistrySettings;
 import io.ottla.registry.store.SchemaHistory;
 import io.ottla.tier.TierAdmin;
@@ -207,12 +208,15 @@ public final class StateSaver implements WarningSource {
         MetadataImage image = context.image();
 
         Map<TopicPartition, Long> logEnds = new HashMap<>();
-        // Connectors' positions are taken before the records that they stand for, as those of groups are.
+        // Connectors' positions and scheduled records are taken before the records that they stand for, as those of
+        // groups are.
         for (boolean positions : List.of(true, false)) {
             List<TopicPartition> led = image.topics().all().stream()
                     .filter(topic ->
                             (!Topic.isInternal(topic.name()) || topic.name().equals(Topic.GROUP_METADATA_TOPIC_NAME))
-                                    && mayHaveSourceOffsets(topic.name()) == positions)
+                                    && (mayHaveSourceOffsets(topic.name())
+                                                    || topic.name().equals(ScheduledTopic.NAME))
+                                            == positions)
                     .flatMap(topic -> topic.partitions().stream()
                             .filter(PartitionImage::hasLeader)
                             .map(one -> new TopicPartition(topic.name(), one.partition())))
