@@ -91,7 +91,9 @@ record Plan(int nodes, boolean secured, boolean mixed, boolean eased, List<Chapt
         if (options.chooseNothing()) {
             List<Round> onParts = named(ACTS_ON_PARTS, Optional.empty(), rounds.size() + 1, options.seed());
             chapters.add(new Chapter(
-                    Form.of(List.of(Loads.TIERED, Loads.QUEUE, Loads.READERS), List.of(Loads.TIERED, Loads.QUEUE)),
+                    Form.of(
+                            List.of(Loads.TIERED, Loads.QUEUE, Loads.READERS, Loads.SCHEDULED),
+                            List.of(Loads.TIERED, Loads.QUEUE)),
                     onParts));
             if (Form.of(false, true)) {
                 int next = rounds.size() + onParts.size() + 1;
