@@ -203,6 +203,16 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: 'The backup lacks records of the last {{ $value }} s on {{ $labels.instance }}; ottla tier status says why'}
+      - alert: OttlaUndeliverableRecords
+        expr: ottla_scheduled_undeliverable_records{job="ottla"} > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: '{{ $value }} scheduled records for {{ $labels.topic }} cannot be delivered; ottla scheduled list says why'}
+      - alert: OttlaLateRecords
+        expr: ottla_scheduled_late_seconds{job="ottla"} > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: 'Scheduled records are {{ $value }} s late on {{ $labels.instance }}; see ottla cluster health'}
       - alert: OttlaTierNeedsRepair
         expr: ottla_tier_blocked_partitions{job="ottla",reason=~"ahead|damaged"} > 0
         for: 2m

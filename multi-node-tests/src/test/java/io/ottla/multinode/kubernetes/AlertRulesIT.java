@@ -59,6 +59,8 @@ class AlertRulesIT {
     private static String allWrong(String job) {
         String fixed = """
                 up{} 0+0x40
+                ottla_scheduled_undeliverable_records{} 1+0x40
+                ottla_scheduled_late_seconds{} 600+0x40
                 kafka_controller_kafkacontroller_activecontrollercount{} 0+0x40
                 kafka_controller_kafkacontroller_fencedbrokercount{} 1+0x40
                 kafka_controller_kafkacontroller_offlinepartitionscount{} 1+0x40
