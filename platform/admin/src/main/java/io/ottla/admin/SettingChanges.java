@@ -67,12 +67,7 @@ record SettingChanges(Admin admin, ConfigResource resource) {
     }
 
     private ConfigSource own() {
-        return switch (resource.type()) {
-            case TOPIC -> ConfigSource.DYNAMIC_TOPIC_CONFIG;
-            case GROUP -> ConfigSource.DYNAMIC_GROUP_CONFIG;
-            default ->
-                resource.isDefault() ? ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG : ConfigSource.DYNAMIC_BROKER_CONFIG;
-        };
+        return Settings.ownSource(resource);
     }
 
     private Optional<String> inherited(ConfigEntry entry) {

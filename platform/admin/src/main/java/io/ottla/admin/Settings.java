@@ -5,6 +5,7 @@ import static io.ottla.clients.KafkaResults.result;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +17,8 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -172,11 +175,48 @@ public final class Settings {
         return new SettingChanges(admin, resource).losses(changes);
     }
 
+    /** The source of the values that are set on this resource itself. */
+    public static ConfigEntry.ConfigSource ownSource(ConfigResource resource) {
+        return switch (resource.type()) {
+            case TOPIC -> ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
+            case GROUP -> ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG;
+            default ->
+                resource.isDefault()
+                        ? ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
+                        : ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG;
+        };
+    }
+
+    /** Whether a described setting has this value. A broker may spell it in another way, such as 0.5 for 0.50. */
+    public static boolean hasValue(ConfigEntry entry, String value) {
+        ConfigDef.Type type = switch (entry.type()) {
+            case BOOLEAN, INT, SHORT, LONG, DOUBLE, LIST ->
+                ConfigDef.Type.valueOf(entry.type().name());
+            default -> ConfigDef.Type.STRING;
+        };
+        try {
+            return Objects.equals(
+                    ConfigDef.parseType(entry.name(), value, type),
+                    ConfigDef.parseType(entry.name(), entry.value(), type));
+        } catch (ConfigException invalid) {
+            return false;
+        }
+    }
+
+    /** The request for these changes. An empty value removes its setting. */
+    public static List<AlterConfigOp> operations(Map<String, Optional<String>> changes) {
+        return changes.entrySet().stream()
+                .map(one -> new AlterConfigOp(
+                        new ConfigEntry(one.getKey(), one.getValue().orElse("")),
+                        one.getValue().isPresent() ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE))
+                .toList();
+    }
+
     /** Sets all of these values or none. Times and sizes may have {@link Units}. */
     public void set(Map<String, String> values) {
-        alter(Units.expand(values).entrySet().stream()
-                .map(one -> new AlterConfigOp(new ConfigEntry(one.getKey(), one.getValue()), AlterConfigOp.OpType.SET))
-                .toList());
+        Map<String, Optional<String>> changes = new LinkedHashMap<>();
+        Units.expand(values).forEach((name, value) -> changes.put(name, Optional.of(value)));
+        alter(changes);
     }
 
     /** Removes values, so that the next source counts again. Refuses a name that is not set here. */
@@ -191,13 +231,11 @@ public final class Settings {
                         + (source == null ? "" : "; the source of its value is '" + source + "'"));
             }
         }
-        alter(names.stream()
-                .distinct()
-                .map(name -> new AlterConfigOp(new ConfigEntry(name, ""), AlterConfigOp.OpType.DELETE))
-                .toList());
+        alter(names.stream().distinct().collect(Collectors.toMap(name -> name, _ -> Optional.empty())));
     }
 
-    private void alter(List<AlterConfigOp> changes) {
-        result(admin.incrementalAlterConfigs(Map.of(resource, changes)).all());
+    private void alter(Map<String, Optional<String>> changes) {
+        result(admin.incrementalAlterConfigs(Map.of(resource, operations(changes)))
+                .all());
     }
 }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,23 @@ public final class Units {
             return Long.toString(time(name, value, step));
         }
         return OF_BYTES.matcher(name).matches() ? Long.toString(bytes(name, value)) : value;
+    }
+
+    /** The value with the largest unit that leaves a whole number, which {@link #expand(String, String)} reverses. */
+    public static String shorten(String name, String value) {
+        Long step = MILLIS_BY_SUFFIX.get(name.substring(name.lastIndexOf('.') + 1));
+        boolean isSize = OF_BYTES.matcher(name).matches() || name.endsWith("_byte_rate");
+        if (!value.matches("[1-9]\\d{0,14}") || (step == null ? !isSize : step != 1)) {
+            return value;
+        }
+        long number = Long.parseLong(value);
+        for (String unit : step == null ? List.of("TiB", "GiB", "MiB", "KiB") : List.of("d", "h", "min", "s")) {
+            long size = step == null ? bytes(name, 1 + unit) : time(name, 1 + unit, 1);
+            if (number % size == 0) {
+                return number / size + unit;
+            }
+        }
+        return value;
     }
 
     /** A time in whole seconds. A number without a unit is seconds. {@code name} is for the message of a refusal. */

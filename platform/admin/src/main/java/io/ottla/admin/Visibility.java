@@ -65,29 +65,47 @@ public final class Visibility {
         return allowed != null && allowed.contains(AclOperation.DESCRIBE);
     }
 
-    private static boolean ofAll(
-            Admin admin, ResourceType type, Function<List<String>, Collection<? extends KafkaFuture<?>>> describe) {
-        if (!ofCluster(admin)) {
-            return false;
-        }
+    /** Whether the caller may describe every topic with this prefix. One who may not read the ACLs is judged by an unused name. */
+    public static boolean ofAllTopicsUnder(Admin admin, String prefix) {
+        return prefix.isEmpty()
+                ? ofAllTopics(admin)
+                : allowsAll(
+                        probes(admin, ResourceType.TOPIC, prefix),
+                        names -> admin.describeTopics(names).topicNameValues().values());
+    }
+
+    /** Names that stand for all names with this prefix. The first is an unused one, and the only one if the caller may not read the ACLs. */
+    public static List<String> probes(Admin admin, ResourceType type, String prefix) {
+        String unused = UUID.randomUUID().toString();
         Collection<AclBinding> acls;
         try {
-            acls = result(admin.describeAcls(new AclBindingFilter(
-                            new ResourcePatternFilter(type, null, PatternType.ANY), AccessControlEntryFilter.ANY))
-                    .values());
+            acls = !ofCluster(admin)
+                    ? List.of()
+                    : result(admin.describeAcls(new AclBindingFilter(
+                                    new ResourcePatternFilter(type, null, PatternType.ANY),
+                                    AccessControlEntryFilter.ANY))
+                            .values());
         } catch (SecurityDisabledException noAcls) {
-            return true;
+            acls = List.of();
         }
-        String unused = UUID.randomUUID().toString();
-        List<String> covered = acls.stream()
+        Stream<String> covered = acls.stream()
                 .map(AclBinding::pattern)
                 .filter(pattern -> pattern.patternType() == PatternType.PREFIXED
                         || !pattern.name().equals(ResourcePattern.WILDCARD_RESOURCE))
                 .map(pattern -> pattern.name() + (pattern.patternType() == PatternType.PREFIXED ? unused : ""))
-                .distinct()
-                .toList();
+                .filter(name -> name.startsWith(prefix));
+        return Stream.concat(Stream.of(prefix + unused), covered).distinct().toList();
+    }
+
+    private static boolean ofAll(
+            Admin admin, ResourceType type, Function<List<String>, Collection<? extends KafkaFuture<?>>> describe) {
+        return ofCluster(admin) && allowsAll(probes(admin, type, ""), describe);
+    }
+
+    private static boolean allowsAll(
+            List<String> probes, Function<List<String>, Collection<? extends KafkaFuture<?>>> describe) {
         // Most restricted callers fail at the first name, which leaves one denial in the audit log instead of many.
-        return Stream.of(List.of(unused), covered)
+        return Stream.of(probes.subList(0, 1), probes.subList(1, probes.size()))
                 .allMatch(names ->
                         names.isEmpty() || describe.apply(names).stream().allMatch(Visibility::isAllowed));
     }

@@ -3,6 +3,8 @@ package io.ottla.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,5 +38,17 @@ class UnitsTest {
         assertThatThrownBy(() -> Units.expand(name, value))
                 .isInstanceOf(InvalidChoiceException.class)
                 .hasMessageContainingAll(name, value, reason);
+    }
+
+    @Test
+    void shortensWhatItExpands() {
+        assertThat(Units.shorten("retention.ms", "604800000")).isEqualTo("7d");
+        assertThat(Units.shorten("segment.bytes", "1073741824")).isEqualTo("1GiB");
+        assertThat(Units.shorten("flush.messages", "1024")).isEqualTo("1024");
+        for (String name : List.of("retention.ms", "retention.bytes", "log.retention.hours")) {
+            for (String value : List.of("-1", "0", "1500", "90000", "3072", "007", "9223372036854775807")) {
+                assertThat(Units.expand(name, Units.shorten(name, value))).isEqualTo(value);
+            }
+        }
     }
 }

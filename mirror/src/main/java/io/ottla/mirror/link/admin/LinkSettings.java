@@ -29,6 +29,7 @@ public final class LinkSettings {
     public static final String BOOTSTRAP = "bootstrap.servers";
     public static final String SOURCE_ID = "source.cluster.id";
     public static final String ACL_SCOPE = "acl.scope";
+    public static final String DEFAULT_ACL_SCOPE = "mirrors";
     public static final String HOLD_BACK = "consumer.offset.hold.back";
     public static final String SCHEMAS = "_schemas";
     public static final String START = "mirror.start.offset.spec";

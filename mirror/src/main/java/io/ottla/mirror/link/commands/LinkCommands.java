@@ -41,7 +41,6 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
     static final Duration STATUS_TIMEOUT = Duration.ofSeconds(4);
     private static final Duration COMPARE_BUDGET = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(LinkCommands.class);
-    private static final String DEFAULT_ACL_SCOPE = "mirrors";
 
     /** Creates a link and the mirrors of its patterns. A given source id must be the one that answers. */
     List<TopicResult> create(String name, Map<String, String> given, Optional<String> sourceId) {
@@ -115,7 +114,7 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
     private void store(Link link, String sourceId, boolean validateOnly) {
         Map<String, String> values = new HashMap<>(link.values());
         values.put(LinkSettings.SOURCE_ID, sourceId);
-        values.putIfAbsent(LinkSettings.ACL_SCOPE, DEFAULT_ACL_SCOPE);
+        values.putIfAbsent(LinkSettings.ACL_SCOPE, LinkSettings.DEFAULT_ACL_SCOPE);
         target.changeLink(link.name(), LinkAction.CREATE, values, List.of(), validateOnly);
     }
 
@@ -127,7 +126,7 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
         Set<String> removed = new HashSet<>(unset);
         // Without a value, the link would count as one of 0.1.0.
         if (removed.remove(LinkSettings.ACL_SCOPE)) {
-            values.put(LinkSettings.ACL_SCOPE, DEFAULT_ACL_SCOPE);
+            values.put(LinkSettings.ACL_SCOPE, LinkSettings.DEFAULT_ACL_SCOPE);
         }
         target.changeLink(name, LinkAction.UPDATE, values, removed, dryRun);
         if (set.containsKey(LinkSettings.START) && !dryRun) {

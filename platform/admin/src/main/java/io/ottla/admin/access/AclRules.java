@@ -3,9 +3,15 @@ package io.ottla.admin.access;
 import io.ottla.admin.InvalidChoiceException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -33,6 +39,30 @@ public final class AclRules {
             case GROUP -> Set.of(AclOperation.READ);
             default -> Set.of();
         };
+    }
+
+    /** Accepts {@code alter-configs}, {@code ALTER_CONFIGS} and {@code AlterConfigs}. {@code option} is for the message of a refusal. */
+    public static AclOperation operation(String option, String name) {
+        Set<AclOperation> known = EnumSet.complementOf(EnumSet.of(AclOperation.UNKNOWN, AclOperation.ANY));
+        return known.stream()
+                .filter(one -> one.name().replace("_", "").equalsIgnoreCase(name.replaceAll("[-_ ]", "")))
+                .findFirst()
+                .orElseThrow(() -> new InvalidChoiceException(option + ": '" + name + "' is not one of "
+                        + known.stream().map(Enum::name).collect(Collectors.joining(","))));
+    }
+
+    /** One ACL for each operation and principal. */
+    public static List<AclBinding> bindings(
+            List<String> principals,
+            ResourcePattern pattern,
+            Set<AclOperation> operations,
+            String host,
+            AclPermissionType permission) {
+        return operations.stream()
+                .flatMap(operation -> principals.stream()
+                        .map(principal -> new AclBinding(
+                                pattern, new AccessControlEntry(principal, host, operation, permission))))
+                .toList();
     }
 
     /** The principal of a user's name, which may be one already, or be {@code Group:NAME}. */

@@ -53,6 +53,13 @@ public final class Quotas {
                 .collect(Collectors.joining(","));
     }
 
+    /** A value without an exponent or needless zeros. */
+    public static String text(double value) {
+        return Double.isFinite(value)
+                ? BigDecimal.valueOf(value).stripTrailingZeros().toPlainString()
+                : Double.toString(value);
+    }
+
     /** The value of a quota. A rate of bytes may have a unit, such as {@code 10MiB}. */
     public static double value(String quota, String text) {
         try {

@@ -144,7 +144,8 @@ public final class ApplicationReset {
         return doubts;
     }
 
-    private static boolean isNamedFor(String id, String topic) {
+    /** Whether a topic has the name of an internal topic of this application. */
+    public static boolean isNamedFor(String id, String topic) {
         return topic.startsWith(id)
                 && INTERNAL.matcher(topic.substring(id.length())).matches();
     }

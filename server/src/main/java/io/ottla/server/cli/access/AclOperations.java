@@ -1,8 +1,6 @@
 package io.ottla.server.cli.access;
 
 import io.ottla.admin.access.AclRules;
-import io.ottla.server.cli.command.UsageError;
-import io.ottla.server.cli.output.Words;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +30,7 @@ final class AclOperations {
     /** The operations that the options mean for a type of resource. */
     Set<AclOperation> on(ResourceType type) {
         Set<AclOperation> operations = EnumSet.noneOf(AclOperation.class);
-        names.forEach(name -> operations.add(parse(name)));
+        names.forEach(name -> operations.add(AclRules.operation("--operation", name)));
         if (producer) {
             operations.addAll(AclRules.ofProducer(type));
         }
@@ -40,14 +38,5 @@ final class AclOperations {
             operations.addAll(AclRules.ofConsumer(type));
         }
         return operations;
-    }
-
-    /** Accepts {@code alter-configs}, {@code ALTER_CONFIGS} and {@code AlterConfigs}. */
-    private static AclOperation parse(String name) {
-        Set<AclOperation> known = EnumSet.complementOf(EnumSet.of(AclOperation.UNKNOWN, AclOperation.ANY));
-        return known.stream()
-                .filter(one -> one.name().replace("_", "").equalsIgnoreCase(name.replaceAll("[-_ ]", "")))
-                .findFirst()
-                .orElseThrow(() -> new UsageError("--operation: '" + name + "' is not one of " + Words.commas(known)));
     }
 }

@@ -5,9 +5,7 @@ import io.ottla.server.cli.command.UsageError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +41,8 @@ final class AclSelection {
         List<AclBinding> bindings = new ArrayList<>();
         for (ResourcePattern pattern : resources.patterns()) {
             requireEffective(pattern);
-            for (AclOperation operation : operations.on(pattern.resourceType())) {
-                for (String principal : principals()) {
-                    bindings.add(new AclBinding(
-                            pattern, new AccessControlEntry(principal, address(), operation, permission())));
-                }
-            }
+            bindings.addAll(AclRules.bindings(
+                    principals(), pattern, operations.on(pattern.resourceType()), address(), permission()));
         }
         return bindings;
     }

@@ -9,7 +9,6 @@ import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
 import io.ottla.server.cli.output.Table;
 import io.ottla.server.cli.output.Words;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,10 +65,7 @@ public final class QuotaCommand extends CommandGroup {
                             .toList();
         }
         Table table = new Table("ENTITY", "QUOTA", "VALUE");
-        rows.forEach(row -> table.row(
-                Quotas.describe(row.entity()),
-                row.quota(),
-                BigDecimal.valueOf(row.value()).stripTrailingZeros().toPlainString()));
+        rows.forEach(row -> table.row(Quotas.describe(row.entity()), row.quota(), Quotas.text(row.value())));
         output.print(console.out(), rows, table::print);
     }
 
