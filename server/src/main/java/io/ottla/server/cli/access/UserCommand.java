@@ -75,12 +75,23 @@ public final class UserCommand extends CommandGroup {
     }
 
     @Command(name = "add", description = "Add a user with credentials for SCRAM-SHA-256 and SCRAM-SHA-512.")
-    void add(@Mixin NewPassword given, @Mixin ClusterOptions cluster) {
+    void add(
+            @Mixin NewPassword given,
+            @Option(
+                            names = "--if-not-exists",
+                            description = "Succeed if the user already exists. Their password stays.")
+                    boolean ifNotExists,
+            @Mixin ClusterOptions cluster) {
         Users.checkName(given.user);
         try (Admin admin = cluster.admin()) {
             Users users = new Users(admin);
             if (!users.credentials(given.user).isEmpty()) {
-                throw new CommandFailure("user '" + given.user + "' already exists; change the password with: "
+                if (ifNotExists) {
+                    console.out().println("user " + given.user + " exists already, and keeps their password");
+                    return;
+                }
+                throw new CommandFailure("user '" + given.user
+                        + "' already exists; --if-not-exists accepts that, or change the password with: "
                         + cluster.command("user", "password", given.user));
             }
             users.store(given.user, given.read(), Users.BOTH_MECHANISMS);

@@ -25,6 +25,9 @@ final class ConnectorEdit {
     @Option(names = "--file", paramLabel = "FILE", description = "Set the settings in this file, as 'create' takes it.")
     private @Nullable Path file;
 
+    @Option(names = "--replace", description = "Remove the settings that --file and --set do not name.")
+    private boolean replace;
+
     @Option(names = "--own", description = "Become the connector's owner, also if no setting changes.")
     private boolean own;
 
@@ -35,6 +38,9 @@ final class ConnectorEdit {
     String apply(ConnectOptions api, String connector) {
         if (set.isEmpty() && unset.isEmpty() && file == null && !own && !owner.isGiven()) {
             throw new UsageError("say what to change with --set, --unset or --file");
+        }
+        if (replace && file == null) {
+            throw new UsageError("--replace needs --file");
         }
         ObjectNode patch = wanted();
         String path = ConnectOptions.path(connector) + "/config";
@@ -50,17 +56,28 @@ final class ConnectorEdit {
             }
             patch.putNull(name);
         }
+        List<String> unnamed = current.propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(name -> file != null && !patch.has(name) && !name.equals("name"))
+                .sorted()
+                .toList();
+        String kept = replace || unnamed.isEmpty()
+                ? ""
+                : "; kept " + String.join(", ", unnamed) + ", which the file lacks (--replace removes them)";
+        if (replace) {
+            unnamed.forEach(patch::putNull);
+        }
         List<String> changed = patch.properties().stream()
                 .filter(entry -> !entry.getValue().equals(current.path(entry.getKey())))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
         if (changed.isEmpty() && !own && !owner.isGiven()) {
-            return "connector " + connector + " has these settings already";
+            return "connector " + connector + " has these settings already" + kept;
         }
         api.send("PATCH", path + owner.query(), patch.retain(changed).toString());
         return "changed " + (changed.isEmpty() ? "the owner" : String.join(", ", changed)) + " of connector "
-                + connector;
+                + connector + kept;
     }
 
     private ObjectNode wanted() {

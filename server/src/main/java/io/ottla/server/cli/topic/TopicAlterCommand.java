@@ -1,5 +1,6 @@
 package io.ottla.server.cli.topic;
 
+import io.ottla.admin.Partitions;
 import io.ottla.admin.Settings;
 import io.ottla.admin.Units;
 import io.ottla.admin.topic.TopicPurpose;
@@ -75,10 +76,11 @@ final class TopicAlterCommand implements Callable<Integer> {
             throw new CommandFailure("Ottla needs " + name + " with the partitions that it has. " + purpose);
         });
         try (Admin admin = cluster.admin()) {
-            if (partitions != null && !changes.isEmpty()) {
-                grow(admin, partitions, true);
-            }
+            Optional<Integer> more = Optional.ofNullable(partitions)
+                    .filter(count ->
+                            count != Partitions.of(admin, name, List.of()).size());
             if (!changes.isEmpty()) {
+                more.ifPresent(count -> grow(admin, count, true));
                 confirmLosses(admin, changes);
                 Settings.ofTopic(admin, name)
                         .withoutEffect(KeyValues.parseAll("--config", configs).keySet())
@@ -87,9 +89,7 @@ final class TopicAlterCommand implements Callable<Integer> {
                 Await.result(
                         admin.incrementalAlterConfigs(Map.of(topic, changes)).all());
             }
-            if (partitions != null) {
-                grow(admin, partitions, false);
-            }
+            more.ifPresent(count -> grow(admin, count, false));
         } catch (UnknownTopicOrPartitionException e) {
             throw Topics.unknown(cluster, name, e);
         }

@@ -1,21 +1,30 @@
 package io.ottla.server.cli.topic;
 
+import io.ottla.admin.Partitions;
 import io.ottla.admin.Settings;
 import io.ottla.admin.Units;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.server.cli.command.Present;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.KeyValues;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.Words;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -54,7 +63,7 @@ final class TopicCreateCommand implements Callable<Integer> {
             description = "A topic setting, by Kafka's name, such as retention.ms=7d. May be repeated.")
     private List<String> configs = List.of();
 
-    @Option(names = "--if-not-exists", description = "Succeed if the topic already exists.")
+    @Option(names = "--if-not-exists", description = "Succeed if the topic already exists, and name what differs.")
     private boolean ifNotExists;
 
     TopicCreateCommand(Console console) {
@@ -77,8 +86,39 @@ final class TopicCreateCommand implements Callable<Integer> {
                         e);
             }
             console.out().println("topic " + name + " exists already");
+            warnOfDifferences(topic.configs());
         }
         return 0;
+    }
+
+    private void warnOfDifferences(Map<String, String> wanted) {
+        List<String> differences = new ArrayList<>();
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
+        try (Admin admin = cluster.admin()) {
+            List<TopicPartitionInfo> present = Partitions.of(admin, name, List.of());
+            if (partitions != null && partitions != present.size()) {
+                differences.add("has " + Words.count(present.size(), "partition") + ", not " + partitions);
+            }
+            int replicas = present.getFirst().replicas().size();
+            if (replicationFactor != null && replicationFactor != replicas) {
+                differences.add("has " + Words.count(replicas, "replica") + ", not " + replicationFactor);
+            }
+            for (Config config : Await.result(admin.describeConfigs(wanted.isEmpty() ? List.of() : List.of(resource))
+                            .all())
+                    .values()) {
+                wanted.forEach((key, value) -> {
+                    ConfigEntry entry = config.get(key);
+                    if (entry == null || !Settings.hasValue(entry, value)) {
+                        differences.add(
+                                "has " + (entry == null ? "no " + key : key + "=" + entry.value()) + ", not " + value);
+                    }
+                });
+            }
+        } catch (ApiException unknown) {
+            differences.add("may differ: " + FailureMessages.of(unknown));
+        }
+        differences.forEach(
+                one -> console.err().println("warning: it " + one + "; 'topic alter' or 'apply' changes it"));
     }
 
     private void warnOfIdleSettings(Admin admin, Set<String> names) {
