@@ -110,6 +110,7 @@
     <aws.version>2.61.10</aws.version>
     <asm.version>9.11.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <!-- The extension in testkit must work in applications that are on JUnit 5. -->
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -486,6 +487,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml-engine.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -1,6 +1,7 @@
 package io.ottla.testkit;
 
 import java.lang.reflect.AnnotatedElement;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -55,7 +56,12 @@ record Annotations(List<OttlaTest> all) {
                     setting.substring(0, equals).strip(),
                     setting.substring(equals + 1).strip());
         }
+        files().forEach(builder::apply);
         return builder;
+    }
+
+    List<Path> files() {
+        return each(OttlaTest::apply).stream().map(Path::of).toList();
     }
 
     /** The partitions by topic; 0 for the brokers' default. */

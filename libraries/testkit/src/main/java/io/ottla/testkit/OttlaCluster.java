@@ -52,7 +52,10 @@ public final class OttlaCluster implements AutoCloseable {
         this.brokers = brokers(folder, description);
         try {
             startAll();
-            description.topics.forEach(this::createTopic);
+            if (!description.files.isEmpty()) {
+                apply(description.files, Map.of());
+            }
+            description.topics.forEach(description.files.isEmpty() ? this::createTopic : this::ensureTopic);
         } catch (RuntimeException failure) {
             close();
             throw failure;
@@ -112,6 +115,23 @@ public final class OttlaCluster implements AutoCloseable {
     /** Creates a topic, and returns when all its partitions serve. With 0 partitions it gets {@code num.partitions}. */
     public void createTopic(String name, int partitions) {
         clients().createTopic(name, partitions, false);
+    }
+
+    /**
+     * Creates what YAML files describe, as {@code ottla dev --apply} does.
+     *
+     * @param files files, or folders that have them
+     * @param variables values for {@code ${env:NAME}}, over those of the environment
+     * @throws IllegalArgumentException with the file and line of what is refused
+     */
+    public void apply(List<Path> files, Map<String, String> variables) {
+        Map<String, String> all = new HashMap<>(System.getenv());
+        all.putAll(variables);
+        brokers.stream()
+                .filter(TestBroker::isRunning)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no broker runs"))
+                .apply(files, all);
     }
 
     /** Sends one record of text, and returns when it is acknowledged. */
@@ -257,6 +277,7 @@ public final class OttlaCluster implements AutoCloseable {
         private final Map<String, String> settings = new HashMap<>();
         private final Map<Integer, Map<String, String>> ownSettings = new HashMap<>();
         private final Map<String, Integer> topics = new LinkedHashMap<>();
+        private final List<Path> files = new ArrayList<>();
         private int brokers = 1;
 
         private Builder() {}
@@ -291,6 +312,12 @@ public final class OttlaCluster implements AutoCloseable {
         /** A topic that exists when the cluster has started. With 0 partitions it gets {@code num.partitions}. */
         public Builder topic(String name, int partitions) {
             topics.put(name, partitions);
+            return this;
+        }
+
+        /** A YAML file, or a folder of them, that is {@link OttlaCluster#apply applied} when the cluster has started. */
+        public Builder apply(Path file) {
+            files.add(file);
             return this;
         }
 

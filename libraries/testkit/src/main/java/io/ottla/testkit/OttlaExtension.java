@@ -1,6 +1,7 @@
 package io.ottla.testkit;
 
 import java.lang.reflect.Constructor;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -91,12 +92,15 @@ public final class OttlaExtension
         return found == null ? null : found.cluster();
     }
 
-    /** A nested class or a method may add topics to a shared cluster. */
+    /** A nested class or a method may add files and topics to a shared cluster. */
     private static void join(ExtensionContext context) {
         Annotations own = Annotations.own(context);
         if (own.describeBrokers()) {
             throw new ExtensionConfigurationException(context.getDisplayName()
                     + " uses the shared cluster of its class, so it cannot have brokers or settings of its own");
+        }
+        if (!own.files().isEmpty()) {
+            Objects.requireNonNull(shared(context)).apply(own.files(), Map.of());
         }
         if (!own.topics().isEmpty()) {
             Annotations.of(context).topics().forEach(Objects.requireNonNull(shared(context))::ensureTopic);

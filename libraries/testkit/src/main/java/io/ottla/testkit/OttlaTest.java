@@ -37,6 +37,9 @@ public @interface OttlaTest {
     /** Topics that exist before the test, each as {@code name} or {@code name:partitions}. */
     String[] topics() default {};
 
+    /** YAML files, or folders of them, that are {@link OttlaCluster#apply applied} before the test. They are relative to the working folder. */
+    String[] apply() default {};
+
     /** The partitions of those {@link #topics} that name none; 0 leaves it to {@code num.partitions}. */
     int partitions() default 0;
 

@@ -2,9 +2,11 @@ package io.ottla.testkit;
 
 import io.ottla.testkit.node.EmbeddedNode;
 import io.ottla.testkit.node.NodeSpec;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,6 +122,10 @@ final class TestBroker {
 
     synchronized boolean isRunning() {
         return node != null;
+    }
+
+    synchronized void apply(List<Path> files, Map<String, String> variables) {
+        Objects.requireNonNull(node, "the broker has stopped").apply(files, variables);
     }
 
     synchronized String kafka() {

@@ -1,8 +1,11 @@
 package io.ottla.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** One cluster for a class, described by its superclass, itself and a nested class. */
 @Tag("nodes")
@@ -46,6 +50,21 @@ class SharedClusterTest extends SharedClusterBase {
                 .isEqualTo(Map.of("auto.create.topics.enable", "false", "log.retention.hours", "2"));
         assertThat(List.of(partitions("orders"), partitions("audit"), partitions("inherited")))
                 .containsExactly(3, 2, 2);
+    }
+
+    @Test
+    @OttlaTest(apply = "src/test/resources/cluster")
+    void appliesTheFilesOfALargerClusterWithLogins(OttlaCluster cluster, @TempDir Path folder) throws Exception {
+        assertThat(partitions("shop.orders")).isEqualTo(4);
+
+        Path file = Files.writeString(
+                folder.resolve("more.yaml"), "topics:\n  shop.orders:\n    partitions: ${env:COUNT}\n");
+        cluster.apply(List.of(file), Map.of("COUNT", "5"));
+
+        assertThat(partitions("shop.orders")).isEqualTo(5);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> cluster.apply(List.of(file), Map.of("COUNT", "2")))
+                .withMessageContaining("more.yaml:3: topic shop.orders: it has 5 partitions");
     }
 
     @Test

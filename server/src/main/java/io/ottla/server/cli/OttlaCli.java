@@ -3,6 +3,8 @@ package io.ottla.server.cli;
 import io.ottla.server.cli.access.AclCommand;
 import io.ottla.server.cli.access.QuotaCommand;
 import io.ottla.server.cli.access.UserCommand;
+import io.ottla.server.cli.apply.ApplyCommand;
+import io.ottla.server.cli.apply.ExportCommand;
 import io.ottla.server.cli.cluster.ClusterCommand;
 import io.ottla.server.cli.cluster.SettingCommand;
 import io.ottla.server.cli.command.OttlaCommand;
@@ -75,6 +77,7 @@ public final class OttlaCli {
             case "streams" -> addStreamsCommands(ottla);
             case "connect" -> root.addSubcommand(new ConnectCommand(console));
             case "profile" -> root.addSubcommand(new ProfileCommand(console));
+            case "export", "apply" -> addFileCommands();
             case "tier" -> root.addSubcommand(new TierCommand(console));
             case "user", "acl", "quota" -> addSecurityCommands();
             case "partition", "setting", "transaction" -> addAdministrationCommands();
@@ -90,6 +93,7 @@ public final class OttlaCli {
                 addStreamsCommands(ottla);
                 addSecurityCommands();
                 addAdministrationCommands();
+                addFileCommands();
                 root.addSubcommand(new TierCommand(console));
                 root.addSubcommand(new ProfileCommand(console));
                 addInspectionCommands();
@@ -231,6 +235,11 @@ public final class OttlaCli {
         root.addSubcommand(PartitionCommand.tree(console));
         root.addSubcommand(new SettingCommand(console));
         root.addSubcommand(new TransactionCommand(console));
+    }
+
+    private void addFileCommands() {
+        root.addSubcommand(new ExportCommand(console));
+        root.addSubcommand(new ApplyCommand(console));
     }
 
     private void addInspectionCommands() {

@@ -94,6 +94,7 @@ class HelpExamplesTest {
         file(
                 "payment.avsc",
                 "{\"type\":\"record\",\"name\":\"Payment\",\"fields\":[{\"name\":\"amount\",\"type\":\"int\"}]}");
+        file("cluster", "topics:\n  shop.orders:\n");
         file("alice.password", "a long password");
         file("east.properties", "security.protocol=PLAINTEXT");
         List.of("undo.json", "certificates", "cluster.key")

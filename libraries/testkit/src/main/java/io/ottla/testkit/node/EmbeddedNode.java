@@ -1,5 +1,7 @@
 package io.ottla.testkit.node;
 
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** A node in this JVM, seen without any of the node's own types. */
@@ -20,6 +22,9 @@ public interface EmbeddedNode {
 
     /** The URL of its HTTP port. */
     String httpUrl();
+
+    /** Applies YAML files to the cluster, and throws {@link IllegalArgumentException} if they are refused. */
+    void apply(List<Path> files, Map<String, String> variables);
 
     /** Shuts it down cleanly. */
     void stop();

@@ -3,14 +3,19 @@ package io.ottla.testkit.node;
 import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.server.Node;
 import io.ottla.server.address.HostAndPort;
+import io.ottla.server.cli.apply.LocalApply;
+import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.options.JoinOptions;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.server.options.SecureDefaults;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The only class of the testkit that uses the node's classes. It is loaded by their class loader. */
 public final class ServerNode implements EmbeddedNode {
@@ -50,6 +55,20 @@ public final class ServerNode implements EmbeddedNode {
     @Override
     public String httpUrl() {
         return Objects.requireNonNull(node).httpUrl();
+    }
+
+    @Override
+    public void apply(List<Path> files, Map<String, String> variables) {
+        Node running = Objects.requireNonNull(node);
+        withOwnClassLoader(() -> {
+            try {
+                LoggerFactory.getLogger(ServerNode.class)
+                        .info(LocalApply.run(
+                                files, variables, running.kafka().toString(), running.httpUrl(), Optional.empty()));
+            } catch (CommandFailure refusal) {
+                throw new IllegalArgumentException(refusal.getMessage(), refusal);
+            }
+        });
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.ottla.server.cli.dev;
 
 import io.ottla.server.NodeProcess;
 import io.ottla.server.ReadyLine;
+import io.ottla.server.address.HostAndPort;
+import io.ottla.server.cli.apply.LocalApply;
 import io.ottla.server.cli.command.Launcher;
 import io.ottla.server.cli.command.OttlaCommand;
 import io.ottla.server.cli.command.UsageError;
@@ -10,6 +12,9 @@ import io.ottla.server.cli.options.Profiles;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.server.options.OptionMerge;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -35,6 +40,13 @@ public final class DevCommand implements Callable<Integer> {
     @Option(names = "--secure", description = "Switch on TLS, logins and ACLs, and print the settings of two users.")
     private boolean secure;
 
+    @Option(
+            names = "--apply",
+            paramLabel = "FILE|DIR",
+            description =
+                    "Create the topics, schemas and so on of these files, as 'apply --execute' does. May be repeated.")
+    private List<Path> files = List.of();
+
     public DevCommand(Console console, OttlaCommand ottla) {
         this.console = console;
         this.ottla = ottla;
@@ -58,14 +70,29 @@ public final class DevCommand implements Callable<Integer> {
         Optional<DevSecurity> security = secure ? Optional.of(new DevSecurity(options)) : Optional.empty();
         if (nodes > 1) {
             arguments.flags().set().values().forEach(Utf8Arguments::requireEncodable);
-            return DevNodes.run(nodes, arguments.flags(), security, console.out());
+            return DevNodes.run(
+                    nodes, arguments.flags(), security, console.out(), (kafka, url) -> setUp(security, kafka, url));
         }
         return NodeProcess.run(
                 security.isPresent() ? security.get().prepareSingleNode() : options,
                 console.out(),
                 new ReadyLine.Hint(Launcher.name(), Profiles.userHasDefault()),
                 ottla.verbose(),
-                node -> security.ifPresent(
-                        on -> console.out().println(on.users().setUp(node.kafka()))));
+                node -> setUp(security, node.kafka(), node.httpUrl()).forEach(console.out()::println));
+    }
+
+    /** Fills the running cluster, and returns the texts to print. */
+    private List<String> setUp(Optional<DevSecurity> security, HostAndPort kafka, String url) {
+        List<String> texts = new ArrayList<>();
+        security.ifPresent(on -> texts.add(on.users().setUp(kafka)));
+        if (!files.isEmpty()) {
+            texts.add(LocalApply.run(
+                    files,
+                    System.getenv(),
+                    kafka.asLocalClientSeesIt().toString(),
+                    url,
+                    security.map(on -> on.users().ofAdministrator())));
+        }
+        return texts;
     }
 }

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -51,15 +52,21 @@ final class DevNodes {
      * Runs so many nodes until this process is told to end, or all of them have ended.
      *
      * @param flags addresses of the first node; the others have the ports that follow
+     * @param setUp gets the first node's Kafka port and URL when all serve, and returns texts to print
      */
-    static int run(int count, NodeFlags flags, Optional<DevSecurity> security, PrintStream out)
+    static int run(
+            int count,
+            NodeFlags flags,
+            Optional<DevSecurity> security,
+            PrintStream out,
+            BiFunction<HostAndPort, String, List<String>> setUp)
             throws InterruptedException {
         List<DevNode> nodes = describe(count, flags, security);
         if (security.isPresent()) {
             nodes.forEach(DevNode::requireFreePorts);
             security.get().createFiles();
         }
-        return new DevNodes(out, nodes, security).run();
+        return new DevNodes(out, nodes, security).run(setUp);
     }
 
     private static List<DevNode> describe(int count, NodeFlags flags, Optional<DevSecurity> security) {
@@ -85,7 +92,7 @@ final class DevNodes {
         return nodes;
     }
 
-    private int run() throws InterruptedException {
+    private int run(BiFunction<HostAndPort, String, List<String>> setUp) throws InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::endAll, "ottla-shutdown"));
         long begunNanos = System.nanoTime();
         for (DevNode node : nodes) {
@@ -95,16 +102,16 @@ final class DevNodes {
         }
         ready.await();
         if (!ending && nodes.stream().allMatch(DevNode::isAlive)) {
-            security.ifPresent(on -> setUp(on.users()));
+            setUp(setUp);
             sayReady(begunNanos);
         }
         ended.await();
         return ending ? 0 : 1;
     }
 
-    private void setUp(DevUsers users) {
+    private void setUp(BiFunction<HostAndPort, String, List<String>> work) {
         try {
-            say(users.setUp(nodes.get(0).kafka()));
+            work.apply(nodes.get(0).kafka(), url(nodes.get(0))).forEach(this::say);
         } catch (RuntimeException e) {
             failed = true;
             throw e;

@@ -79,7 +79,12 @@ final class DevUsers {
                         "may use topics, subjects, groups and transactional ids that start with 'alice'",
                         bootstrap)
                 + "In another terminal: export OTTLA_CLIENT_CONFIG="
-                + Launcher.quote(folder.resolve(ADMIN + ".properties").toString());
+                + Launcher.quote(ofAdministrator().toString());
+    }
+
+    /** The client properties that {@link #setUp} writes for admin. */
+    Path ofAdministrator() {
+        return folder.resolve(ADMIN + ".properties");
     }
 
     private void addUsers(String bootstrap) {

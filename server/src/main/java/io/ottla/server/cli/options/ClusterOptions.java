@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -36,6 +37,11 @@ public final class ClusterOptions {
         options.credentials = credentials;
         options.bootstrap = brokers;
         return options;
+    }
+
+    /** These brokers and this login, whatever the user's profile and variables say. */
+    public static ClusterOptions exactly(String brokers, Optional<Path> clientConfig) {
+        return of(CredentialOptions.exactly(clientConfig), brokers);
     }
 
     /** The brokers to ask first: those of the option, else those of the user's file, else the default. */

@@ -70,6 +70,13 @@ public final class CredentialOptions {
     private Set<String> namesInConfig = Set.of();
     private @Nullable Map<String, String> settings;
 
+    static CredentialOptions exactly(Optional<Path> clientConfig) {
+        CredentialOptions options = new CredentialOptions();
+        options.clientConfig = clientConfig.orElse(null);
+        options.ignoreVariables();
+        return options;
+    }
+
     void ignoreVariables() {
         usesVariables = false;
     }

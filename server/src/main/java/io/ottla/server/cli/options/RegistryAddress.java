@@ -45,7 +45,34 @@ public final class RegistryAddress {
     private @Nullable Path config;
 
     private @Nullable RegistryConnection connection;
+    private @Nullable String port;
     private String url = "";
+
+    /** The registry at this URL, for a caller without such options. */
+    public static RegistryAddress of(String url) {
+        RegistryAddress address = new RegistryAddress();
+        address.registry = url;
+        return address;
+    }
+
+    /** Whether an option, the profile or the client config has an address for these brokers. */
+    public boolean isNamed(ClusterOptions cluster) {
+        return named(cluster.credentials(), Optional.of(cluster.bootstrap())).isPresent();
+    }
+
+    /** Another service on the HTTP port of these brokers. A profile may have that port apart from its registry. */
+    public JsonService port(ClusterOptions cluster, String service) {
+        CredentialOptions credentials = cluster.credentials();
+        Optional<String> brokers = Optional.of(cluster.bootstrap());
+        if (port == null) {
+            port = Optional.ofNullable(registry)
+                    .or(() -> credentials.address(Profiles.URL, brokers))
+                    .orElseGet(() -> withoutLogins(url(credentials, brokers))
+                            .split(",")[0]
+                            .strip());
+        }
+        return new JsonService(service, "--url", port, credentials.forHttp(port, config));
+    }
 
     /** Asks the registry with the credentials of the Kafka client. It connects at the first question. */
     public SchemaCatalog catalog(ClusterOptions cluster) {
@@ -71,21 +98,26 @@ public final class RegistryAddress {
     }
 
     /** Asks the registry that belongs to these brokers. */
-    <T> T send(ClusterOptions cluster, Function<RegistryConnection, T> request) {
+    public <T> T send(ClusterOptions cluster, Function<RegistryConnection, T> request) {
         return send(cluster.credentials(), Optional.of(cluster.bootstrap()), request);
     }
 
     /** Throws a {@link CommandFailure} with advice, whose cause is the {@link RegistryException}. */
     <T> T send(CredentialOptions credentials, Optional<String> brokers, Function<RegistryConnection, T> request) {
+        RegistryConnection open = connection(credentials, brokers);
+        try {
+            return request.apply(open);
+        } catch (RegistryException e) {
+            throw new CommandFailure(message(withoutLogins(url), e), e);
+        }
+    }
+
+    private synchronized RegistryConnection connection(CredentialOptions credentials, Optional<String> brokers) {
         if (connection == null) {
             url = url(credentials, brokers);
             connection = connect(credentials);
         }
-        try {
-            return request.apply(connection);
-        } catch (RegistryException e) {
-            throw new CommandFailure(message(withoutLogins(url), e), e);
-        }
+        return connection;
     }
 
     String url(CredentialOptions credentials, Optional<String> brokers) {
@@ -101,9 +133,7 @@ public final class RegistryAddress {
             CredentialOptions credentials,
             Optional<String> brokers,
             Function<String, Optional<Boolean>> servedLocally) {
-        Optional<String> named = Optional.ofNullable(registry)
-                .or(() -> credentials.address(IN_FILE, brokers))
-                .or(() -> credentials.address(Profiles.URL, brokers));
+        Optional<String> named = named(credentials, brokers);
         Predicate<String> isLocal =
                 credentials.profile().isPresent() ? ClusterOptions.DEFAULT_BOOTSTRAP::equals : BrokerProbe::isLoopback;
         if (credentials.setting(IN_FILE).isPresent()) {
@@ -121,6 +151,12 @@ public final class RegistryAddress {
                     + " in a client config for those brokers");
         }
         return credentials.url(named.orElse(null));
+    }
+
+    private Optional<String> named(CredentialOptions credentials, Optional<String> brokers) {
+        return Optional.ofNullable(registry)
+                .or(() -> credentials.address(IN_FILE, brokers))
+                .or(() -> credentials.address(Profiles.URL, brokers));
     }
 
     /** Whether the registry at a URL has the cluster id of these brokers. Empty if either does not tell. */

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The registry words its findings as Confluent's does, for programs. Here they become sentences that begin with the field. */
-final class Findings {
+public final class Findings {
     private static final Pattern FINDING = Pattern.compile("\\{errorType:'\\w+', description:'(.*)'}", Pattern.DOTALL);
     private static final Pattern DETAIL =
             Pattern.compile("\\{(oldSchemaVersion|oldSchema|compatibility): '?(.*?)'?}", Pattern.DOTALL);
@@ -43,7 +43,7 @@ final class Findings {
     }
 
     /** The message of a refused registration, with its findings worded by {@link #explain}. */
-    static String explainRefusal(String message) {
+    public static String explainRefusal(String message) {
         Matcher refusal = REFUSAL.matcher(message);
         return !refusal.matches()
                 ? message

@@ -23,13 +23,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The arguments that name a schema file, its type, its references and its subject. */
-final class SchemaSource {
+public final class SchemaSource {
     private static final String STANDARD_INPUT = "-";
     private static final int INCOMPATIBLE = 40901;
     private static final int INVALID_SCHEMA = 42201;
 
     /** The languages of schemas. */
-    enum Type {
+    public enum Type {
         AVRO,
         JSON,
         PROTOBUF
@@ -113,6 +113,11 @@ final class SchemaSource {
     }
 
     private Type typeOfFile() {
+        return typeOf(file);
+    }
+
+    /** The language by a file's name. */
+    public static Type typeOf(String file) {
         String name = file.toLowerCase(Locale.ROOT);
         if (name.endsWith(".proto")) {
             return Type.PROTOBUF;

@@ -1,0 +1,313 @@
+package io.ottla.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.server.Node;
+import io.ottla.server.options.NodeOptions;
+import io.ottla.server.options.SecureDefaults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code export} and {@code apply} on two clusters with ACLs. Each test has names of its own. */
+@Tag("nodes")
+@Tag("part:cli")
+class ApplyTest {
+    private static final String SINK = "      connector.class: " + IdleSink.class.getName() + "\n      topics: t0\n";
+    private static final int ROUNDS = Boolean.getBoolean("ottla.long") ? 40 : 4;
+
+    @TempDir
+    static Path folder;
+
+    private static OnNode first;
+    private static OnNode second;
+
+    @BeforeAll
+    static void start() throws IOException {
+        Files.createDirectory(folder.resolve("plugins"));
+        first = start("first", "super.users", "User:ANONYMOUS");
+        second = start("second", "super.users", "User:ANONYMOUS");
+        Files.writeString(folder.resolve("secret"), "open-sesame\n");
+    }
+
+    private static OnNode start(String name, String setting, String value) {
+        Map<String, String> settings = Map.of(
+                "authorizer.class.name",
+                SecureDefaults.AUTHORIZER,
+                "ottla.cluster.name",
+                name,
+                "ottla.connect.plugin.path",
+                folder.resolve("plugins").toString(),
+                setting,
+                value);
+        return new OnNode(
+                Node.start(NodeOptions.dev(folder.resolve(name)).onFreePorts().withSettings(settings)), folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        first.node().close();
+        second.node().close();
+    }
+
+    private static CapturedCli run(OnNode cluster, int exitCode, String line) {
+        return cluster.run(exitCode, line + " --url " + cluster.node().httpUrl());
+    }
+
+    /** Returns both output streams. */
+    private static String apply(OnNode cluster, int exitCode, String text, String options) throws IOException {
+        CapturedCli cli = run(
+                cluster,
+                exitCode,
+                ("apply " + Files.writeString(folder.resolve("a.yaml"), text) + " " + options).strip());
+        return cli.out() + cli.err();
+    }
+
+    private static String export(OnNode cluster, String options) {
+        return run(cluster, 0, ("export " + options).strip()).out();
+    }
+
+    @Test
+    void anExportGivesAnEmptyClusterAnEqualExportAndAnExecutedPlanIsEmpty() throws IOException {
+        String all = "--prune * --yes --execute";
+        apply(first, 0, "{}", all);
+        for (int round = 0; round < ROUNDS; round++) {
+            String files = new GeneratedFiles(new Random(round), round).text();
+            apply(first, 0, files, all);
+            assertThat(apply(first, 0, files, "--prune * --check")).as(files).contains("Nothing differs.");
+            String export = export(first, "");
+            assertThat(export)
+                    .contains("z" + round + ":", "compatibility: NONE")
+                    .doesNotContain("open-sesame");
+            String withSecrets = export.replaceAll("\\$\\{env:\\w+}", "\\${file:secret}");
+            apply(first, 0, withSecrets, "--prune * --check");
+
+            apply(second, 0, "{}", all);
+            assertThat(export(second, "")).isEqualTo("{}\n");
+            apply(second, 0, withSecrets, "--execute --yes");
+
+            assertThat(export(second, "")).as(files).isEqualTo(export);
+        }
+        apply(first, 0, "{}", all);
+    }
+
+    @Test
+    void theManualsFileGivesWhatTheCommandsShow() throws IOException {
+        String files = Files.readString(Path.of("../docs/apply.md"))
+                .split("```yaml\n|```\n\nA folder")[1]
+                .replace("env:BILLING_PASSWORD", "file:secret");
+        Files.writeString(folder.resolve("order.avsc"), "\"long\"");
+
+        assertThat(apply(first, 0, files, ""))
+                .startsWith("The cluster is first, at ")
+                .contains(
+                        "+ topic shop.orders\n+    partitions: 6\n+    retention.ms: 30d\n",
+                        "+    password: (hidden)",
+                        "add --execute.");
+        assertThat(first.run(0, "topic list").out()).doesNotContain("shop.");
+        apply(first, 1, files, "--check");
+        apply(first, 0, files, "--execute");
+
+        assertThat(first.run(0, "topic describe shop.orders").out()).contains("2592000000");
+        assertThat(first.run(0, "acl list --user billing").out())
+                .containsPattern("READ +GROUP +billing")
+                .containsPattern("DESCRIBE +TOPIC +shop.orders");
+        assertThat(first.run(0, "quota list").out()).containsPattern("user=billing +consumer_byte_rate +10485760");
+        assertThat(first.run(0, "user list").out()).contains("billing");
+        assertThat(first.run(0, "schema compatibility shop.orders-value").out()).contains("FULL");
+        assertThat(first.run(0, "setting list --group mailers").out()).contains("45000");
+        assertThat(apply(first, 0, files, "--execute")).contains("Nothing differs.", "does not tell them: 1 secret");
+        assertThat(export(first, "--prefix shop. --kind topics")).isEqualTo("""
+                topics:
+                  shop.mails:
+                    partitions: 1
+                  shop.orders:
+                    partitions: 6
+                    settings:
+                      retention.ms: 30d
+                """);
+
+        first.run(0, "topic alter shop.mails --config max.message.bytes=2MiB");
+        assertThat(apply(first, 1, files, "--check"))
+                .contains("~ topic shop.mails\n-    max.message.bytes: 2MiB\nNot compared");
+        first.run(0, "setting unset log.retention.ms --yes");
+    }
+
+    @Test
+    void aLossNeedsYesAndOnlyPruningDeletes() throws IOException {
+        apply(
+                first,
+                0,
+                "topics: {loss.a: {settings: {retention.ms: 30d}}, loss.b: , lost: , loss.app-store-changelog: }",
+                "--execute");
+        first.run(0, "group reset loss.app --topic lost --to-earliest --execute --undo-file " + folder.resolve("undo"));
+        String shorter = "topics: {loss.a: {settings: {retention.ms: 1d}}, loss.c: }";
+
+        assertThat(apply(first, 2, shorter, "--execute"))
+                .contains("!    Records older than the new limit", "add --yes");
+        assertThat(first.run(0, "topic list").out()).doesNotContain("loss.c");
+        apply(first, 0, shorter, "--execute --yes");
+        assertThat(apply(first, 2, shorter, "--execute --prune loss."))
+                .contains("- topic loss.b\n!    All its records");
+        assertThat(apply(first, 2, shorter, "--execute --yes --prune=")).contains("takes a prefix");
+        assertThat(first.run(0, "topic list").out()).contains("loss.b");
+        apply(first, 0, shorter, "--execute --yes --prune loss.");
+
+        assertThat(first.run(0, "topic list").out())
+                .contains("loss.a", "loss.c", "lost", "changelog")
+                .doesNotContain("loss.b");
+        first.run(0, "group delete loss.app --yes");
+    }
+
+    @Test
+    void everyRefusalComesBeforeTheFirstChange() throws IOException {
+        apply(
+                first,
+                0,
+                "topics: {no.a: {partitions: 3}, no.r: }\nsubjects: {no.s: {schema: '\"long\"'}, no.t: {schema: '\"int\"'}}",
+                "--execute");
+        String before = export(first, "");
+        Map<String, String> refusals = Map.of(
+                "topics:\n  no.a:\n    partitions: 2\n",
+                "5: topic no.a: it has 3 partitions",
+                "topics:\n  no.r:\n    replication-factor: 2\n",
+                "5: topic no.r: its replication-factor is 1",
+                "topics:\n  no.b:\n    settings:\n      segment.ms: 1h\n      retension.ms: 1d\n",
+                "7: topic no.b: ",
+                "topics:\n  no.c:\n  no_c:\n",
+                "5: topic no_c: it collides",
+                "groups:\n  no.g:\n    settings:\n      share.delivery.count.limit: 1\n",
+                "6: group no.g: ",
+                "subjects:\n  no.s:\n    schema: '\"string\"'\n",
+                "5: subject no.s: Schema being registered is incompatible",
+                "subjects:\n  no.t:\n    compatibility: FULL\n    schema: '\"long\"'\n",
+                "6: subject no.t: Schema being registered is incompatible",
+                "subjects:\n  no.u:\n    versions:\n      - schema: '\"int\"'\n      - schema: '\"string\"'\n",
+                "7: subject no.u: ",
+                "links:\n  no.l:\n    settings:\n      topics: a\n      bootstrap.servers: "
+                        + first.node().kafka(),
+                "4: link no.l: the source is this cluster",
+                "connectors:\n  no.c:\n    settings:\n" + SINK + "      size: many\n",
+                "8: connector no.c: size: ");
+
+        for (Map.Entry<String, String> refusal : refusals.entrySet()) {
+            assertThat(apply(
+                            first,
+                            1,
+                            "acls:\n  - {user: no, topic: no, role: consumer}\n" + refusal.getKey(),
+                            "--execute --yes"))
+                    .contains("a.yaml:" + refusal.getValue(), "nothing was changed");
+        }
+        assertThat(apply(first, 2, "topics:\n  no.d:\n  no.e: {partitions: '${env:NO_SUCH_COUNT}'}", "--execute"))
+                .contains("a.yaml:3: ${env:NO_SUCH_COUNT} is not set");
+
+        assertThat(export(first, "")).isEqualTo(before);
+        apply(first, 0, "subjects: {no.s: {compatibility: none, schema: '\"string\"'}}", "--execute");
+    }
+
+    @Test
+    void aConnectorLosesWhatItsFileHasLostAndShowsNoSecret() throws Exception {
+        String files = "connectors:\n  c.sink:\n    settings:\n" + SINK;
+        apply(
+                first,
+                0,
+                files + "      pin: hush-1\n      url: pg://a:hush-2@db\n      api.key: hush-3\n      size: 2\n",
+                "--execute");
+
+        assertThat(export(first, "--prefix c."))
+                .contains("pin: ${env:CONNECTOR_C_SINK_PIN}", "size: 2")
+                .doesNotContain("hush");
+        assertThat(apply(first, 0, files + "      pin: ${file:secret}\n", "--execute"))
+                .contains("-    size: 2", "+    pin: (hidden)")
+                .doesNotContain("hush", "sesame");
+        assertThat(first.http("GET", "/connectors/c.sink/config", "").toString())
+                .contains("open-sesame")
+                .doesNotContain("size");
+
+        String edit = "connect edit c.sink --url " + first.node().httpUrl() + " --file "
+                + first.file(SINK.replace(": ", "="));
+        assertThat(CapturedCli.expect(0, edit)).contains("kept pin", "--replace");
+        assertThat(CapturedCli.expect(0, edit + " --replace")).contains("changed pin");
+        apply(first, 0, files, "--check");
+    }
+
+    @Test
+    void aLinkIsCreatedAndChangedAndKeepsItsMirrors() throws IOException {
+        second.run(0, "topic create far.a");
+        String files = "links:\n  far:\n    settings:\n      bootstrap.servers: "
+                + second.node().kafka()
+                + "\n      acl.sync.enable: false\n      topics.exclude: _schemas\n      ssl.key.password: ${file:secret}\n      topics: far[.]a\n";
+        apply(first, 0, files, "--execute");
+        apply(first, 0, files.replace("[.]a", ".*"), "--execute --prune far");
+
+        String export = export(first, "--prefix far");
+        assertThat(export)
+                .contains("topics: far.*", "${env:LINK_FAR_SSL_KEY_PASSWORD}")
+                .doesNotContain("far.a", "source.cluster.id", "acl.scope");
+        apply(first, 0, export.replaceAll("env:\\w+", "file:secret"), "--check");
+        assertThat(apply(first, 1, "{}", "--prune far --execute --yes")).contains("link far: ", "nothing was changed");
+
+        CapturedCli.expect(
+                0, "mirror link failover far --all --url " + first.node().httpUrl());
+        Awaitility.await()
+                .untilAsserted(() -> apply(first, 0, "topics: {far.a: }", "--prune far --kind links --execute --yes"));
+        assertThat(export(first, "--prefix far")).contains("far.a").doesNotContain("links");
+    }
+
+    @Test
+    void aSecondRunOfSingleCommandsSucceedsOrNamesWhatDiffers() throws IOException {
+        first.run(0, "topic create twice --partitions 2 --config retention.ms=30d");
+        String create = "topic create twice --if-not-exists --partitions ";
+        assertThat(first.run(0, create + "2 --config retention.ms=30d").err()).isEmpty();
+        assertThat(first.run(0, create + "3 --config retention.ms=1s").err())
+                .contains("2 partitions, not 3", "retention.ms=2592000000, not 1000");
+
+        first.run(0, "topic alter twice --partitions 2 --config retention.ms=40d");
+        assertThat(export(first, "--prefix twice")).contains("retention.ms: 40d");
+
+        String add = "user add twice --password-file " + folder.resolve("secret");
+        first.run(0, add + " --if-not-exists");
+        assertThat(first.run(0, add + " --if-not-exists").out()).contains("exists already");
+        assertThat(first.run(1, add).err()).contains("--if-not-exists");
+    }
+
+    @Test
+    void aTeamAppliesItsPrefixAndIsToldWhatItCannotSee() throws IOException {
+        OnNode team = start("team", "allow.everyone.if.no.acl.found", "true");
+        try {
+            apply(team, 0, "topics: {bank.a: }\nsubjects: {bank.s: {schema: '\"int\"'}}", "--execute");
+            team.run(
+                    0,
+                    "acl add --user ANONYMOUS --topic shop. --topic subject:shop. --topic _ --prefixed --operation all");
+            team.run(0, "acl add --user other --topic * --topic subject:* --group * --cluster --operation all");
+            String files = "topics: {shop.a: {settings: {retention.ms: 30d}}}\nsubjects: {shop.s: {schema: '\"int\"'}}";
+            String own = "--prune shop. --kind topics,subjects ";
+
+            apply(team, 0, files.replace("topics: {", "topics: {shop.b: , "), "--execute");
+            assertThat(apply(team, 0, files, own + "--execute --yes")).contains("- topic shop.b");
+            assertThat(apply(team, 0, files, own + "--check")).contains("No difference in what you may see.");
+            assertThat(export(team, "--prefix shop. --kind topics,subjects")).contains("shop.a", "shop.s");
+
+            assertThat(apply(team, 1, files, "--prune shop. --check"))
+                    .contains("not listed: acls", "incomplete")
+                    .doesNotContain("Nothing differs");
+            assertThat(apply(team, 1, files, "--prune * --kind topics,subjects --check"))
+                    .contains("not listed: topics", "not listed: subjects");
+            assertThat(apply(team, 1, "topics: {bank.a: }", "--check"))
+                    .contains("a.yaml:1: topic bank.a: access denied");
+            assertThat(apply(team, 1, "subjects: {bank.s: }", "--check"))
+                    .contains("a.yaml:1: subject bank.s: access denied");
+            assertThat(run(team, 1, "export").err()).contains("the export is incomplete");
+        } finally {
+            team.node().close();
+        }
+    }
+}
