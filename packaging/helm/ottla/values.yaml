@@ -103,6 +103,17 @@ external:
   # Ends the warning about outside access without TLS, where records travel in clear.
   acceptUnencrypted: false
 
+# Topics, users, ACLs and so on, which a Job applies after each installation and upgrade. See docs/apply.md.
+apply:
+  # The texts of the YAML files and their schemas, by file name.
+  files: {}
+  # The Job's variables for ${env:NAME}, as in a container. Take secrets with valueFrom.
+  env: []
+  # What has one of these prefixes and is not in the files is deleted.
+  prune: []
+  # Whether a plan may lose data. Otherwise such a plan fails the Job, and changes nothing.
+  acceptLoss: false
+
 racks:
   # Where a node's rack comes from.
   #   podLabel: the pod's label topology.kubernetes.io/zone, which Kubernetes copies from the machine from 1.35 on.

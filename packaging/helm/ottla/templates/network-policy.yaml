@@ -16,7 +16,7 @@ spec:
         - port: {{ .Values.ports.http }}
       {{- with .Values.networkPolicy.clients }}
       from:
-        # The hook that checks before scaling down.
+        # The hooks that check before scaling down, and that apply files.
         - podSelector:
             matchLabels: {{- include "ottla.releaseLabels" $ | nindent 14 }}
         {{- toYaml . | nindent 8 }}

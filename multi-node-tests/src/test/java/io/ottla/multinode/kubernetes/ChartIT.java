@@ -217,6 +217,31 @@ class ChartIT {
 
     @Test
     @Tag("long")
+    void aJobAppliesTheFilesAfterAnInstallationAndAnUpgrade() {
+        try (Namespace namespace = namespace("apply")) {
+            String files =
+                    "users:\n  billing:\n    password: ${env:PASSWORD}\nsubjects:\n  orders-value:\n    schema: '\"long\"'\n"
+                            + "topics:\n  orders:\n    settings:\n      retention.ms: ";
+            Path file = Folders.write(dir.resolve("cluster.yaml"), files + "30d\n");
+            List<String> options = List.of("--set-file", "apply.files.cluster\\.yaml=" + file);
+            namespace.set(
+                    "replicas=1",
+                    "update.skipCheck=true",
+                    "apply.env[0].name=PASSWORD",
+                    "apply.env[0].value=a-password");
+
+            assertSucceeds(namespace.helm(Helm.CHART, options));
+            assertThat(namespace.ottla("export").output()).contains("billing:", "orders-value:", "retention.ms: 30d");
+
+            Folders.write(file, files + "1d\n");
+            assertSucceeds(namespace.helm(Helm.CHART, options, "apply.acceptLoss=true"));
+            assertThat(namespace.ottla("export").output()).contains("retention.ms: 1d");
+            assertThat(namespace.stopped()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("long")
     void aNodeWithoutABrokerServesHttpAndReturnsOnAnEmptyFolder() {
         try (Namespace namespace = namespace("services")) {
             namespace.set(

@@ -126,6 +126,14 @@ class ChartValuesIT {
     }
 
     @Test
+    void filesToApplyGetAJobThatLosesNothingUnasked() {
+        assertThat(template("{apply: {files: {a.yaml: 'topics: {orders: {}}'}, prune: [shop.]}}")
+                        .output())
+                .contains("a.yaml: 'topics: {orders: {}}'", "post-install,post-upgrade", "--prune=shop.", "--execute")
+                .doesNotContain("--yes");
+    }
+
+    @Test
     void theUsersOwnClientConfigAndNamesHold() {
         assertThat(template("{env: [{name: OTTLA_CLIENT_CONFIG, value: /own}], settings: {ottla.ssl.hosts: own.test}}")
                         .output())

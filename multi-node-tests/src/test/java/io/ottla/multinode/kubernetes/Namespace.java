@@ -179,7 +179,7 @@ final class Namespace implements AutoCloseable {
     /** What the hook's pods have said. */
     String hookLogs() {
         return kubelet.running().entrySet().stream()
-                .filter(pod -> pod.getKey().matches(".*-(scale-down|check|create-key)-.*"))
+                .filter(pod -> pod.getKey().matches(".*-(scale-down|check|create-key|apply)-.*"))
                 .map(pod -> pod.getValue().log())
                 .collect(Collectors.joining());
     }
