@@ -10,6 +10,7 @@ import io.ottla.actors.metadata.security.Acl;
 import io.ottla.actors.metadata.security.AclPattern;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.limits.conventions.LetterTopic;
+import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.limits.logging.AuditLog;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -251,6 +252,20 @@ class ClusterAuthorizerTest {
 
         assertThat(authorizer.allows(ALICE, Operation.READ, letters)).isEqualTo(reads);
         assertThat(authorizer.allows(ALICE, Operation.DESCRIBE, letters)).isEqualTo(sees);
+    }
+
+    @Test
+    void anybodyWritesScheduledRecordsUnlessDeniedAndOnlyAdministratorsSeeThem() {
+        Resource scheduled = Resource.topic(ScheduledTopic.NAME);
+        assertThat(authorizer.allows(ALICE, Operation.WRITE, scheduled)).isTrue();
+
+        addAll("ALLOW ALL *");
+        assertThat(List.of(Operation.READ, Operation.DESCRIBE, Operation.DELETE, Operation.ALTER_CONFIGS))
+                .noneMatch(operation -> authorizer.allows(ALICE, operation, scheduled));
+
+        addAll("ALLOW ALTER cluster;DENY WRITE " + ScheduledTopic.NAME);
+        assertThat(authorizer.allows(ALICE, Operation.READ, scheduled)).isTrue();
+        assertThat(authorizer.allows(ALICE, Operation.WRITE, scheduled)).isFalse();
     }
 
     @Test

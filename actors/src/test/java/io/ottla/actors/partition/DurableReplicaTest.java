@@ -140,7 +140,13 @@ class DurableReplicaTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ottla-registry-_schemas, true", "connect-cluster-a, true", "payments, false", "c, false"})
+    @CsvSource({
+        "ottla-registry-_schemas, true",
+        "connect-cluster-a, true",
+        "ottla-scheduler-due-0, true",
+        "payments, false",
+        "c, false"
+    })
     void theTransactionLogWaitsForItsDiskOnlyForTheServices(String id, boolean waits) {
         TopicPartition partition = new TopicPartition(Topic.TRANSACTION_STATE_TOPIC_NAME, 0);
         ScriptedReplica leader = new ScriptedReplica(disk, LogConfig.DEFAULT, partition);

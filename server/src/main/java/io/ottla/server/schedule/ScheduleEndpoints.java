@@ -7,7 +7,6 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.Query;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.console.records.Cursor;
-import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.worker.Threads;
 import io.ottla.protocol.Broker;
@@ -64,8 +63,7 @@ final class ScheduleEndpoints {
         this.broker = broker;
         this.term = term;
         peers = new PeerClient(node.system(), node.peers(), node.peerTls());
-        pool = new CallPool(
-                ScheduledTopic.MOVER + "-calls", 4, 256, "Too many calls about scheduled records wait; try again");
+        pool = new CallPool("ottla-mover-calls", 4, 256, "Too many calls about scheduled records wait; try again");
     }
 
     List<Endpoint> all() {

@@ -88,7 +88,7 @@ public final class SchedulePart implements Part {
         long sequenceNr = broker.metadata().image().sequenceNr();
         if (!hasThread && isLeader()) {
             hasThread = true;
-            Threads.daemon(ScheduledTopic.MOVER, () -> lead(node)).start();
+            Threads.daemon("ottla-mover", () -> lead(node)).start();
         }
         if (!stopped) {
             var _ = broker.metadata()

@@ -1,7 +1,6 @@
 package io.ottla.server.schedule;
 
 import io.ottla.actors.time.Uptime;
-import io.ottla.limits.conventions.ScheduledTopic;
 import io.ottla.limits.heap.HeapAccount;
 import io.ottla.limits.heap.HeapShare;
 import io.ottla.limits.heap.Tally;
@@ -72,8 +71,7 @@ final class Term implements AutoCloseable {
     void run() {
         try {
             repeat(this::load, () -> !loaded, true);
-            Threads.daemon(ScheduledTopic.MOVER + "-retry", () -> move(suspects, true))
-                    .start();
+            Threads.daemon("ottla-mover-retry", () -> move(suspects, true)).start();
             move(usual, false);
         } finally {
             close();

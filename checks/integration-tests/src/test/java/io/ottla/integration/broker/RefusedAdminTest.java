@@ -173,7 +173,8 @@ class RefusedAdminTest {
                 .all()
                 .get();
 
-        for (List<String> id : List.of(registry, List.of("connect-cluster-ottla-connect"))) {
+        for (List<String> id :
+                List.of(registry, List.of("connect-cluster-ottla-connect"), List.of("ottla-scheduler-due-0"))) {
             assertThatThrownBy(carol.fenceProducers(id).all()::get)
                     .hasCauseInstanceOf(TransactionalIdAuthorizationException.class);
             root.fenceProducers(id).all().get();

@@ -10,6 +10,10 @@ import io.ottla.integration.SmallClusters;
 import io.ottla.parts.ContractCounts;
 import io.ottla.schemas.Framing;
 import io.ottla.testkit.OttlaCluster;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -45,6 +49,17 @@ class ContractBesideOtherClusterTest {
                     .all()
                     .get();
 
+            var scheduled = HttpRequest.newBuilder(
+                            URI.create(own.httpUrl(1) + "/v3/clusters/" + clusterId(other) + "/topics/later/records"))
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString("{\"delay_ms\":1}"));
+            other.createTopic("later", 1);
+            try (HttpClient http =
+                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+                assertThat(http.send(scheduled.build(), HttpResponse.BodyHandlers.ofString())
+                                .body())
+                        .contains("serves another cluster");
+            }
             try (RawProducer raw = new RawProducer(own.bootstrapServers(1), "orders").ready()) {
                 assertThat(List.of(ownId, foreignId, foreignId))
                         .map(id -> RawProducer.error(raw.produce(RawProducer.values(Framing.withId(id, new byte[1])))))
@@ -58,5 +73,11 @@ class ContractBesideOtherClusterTest {
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .asString()
                 .contains("topic orders has refused records of client 'raw'", "which the registry lacks");
+    }
+
+    private static String clusterId(OttlaCluster cluster) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            return admin.describeCluster().clusterId().get();
+        }
     }
 }

@@ -96,13 +96,13 @@ class TopicContractsTest {
 
     @Test
     void aScheduledRecordKeepsItsTopicsContractAndIsStoredOnceThoughItIsRetried() throws Exception {
-        topic("later", VALUES, CONTENT).close();
-        create("later-free", List.of(1));
+        topic("reminders", VALUES, CONTENT).close();
+        create("reminders-free", List.of(1));
         create(ScheduledTopic.NAME, List.of(1));
-        SimpleRecord good = scheduled("later", avro("later", order("Later", 0)));
+        SimpleRecord good = scheduled("reminders", avro("reminders", order("Reminder", 0)));
         try (RawProducer raw = new RawProducer(cluster.bootstrapServers(1), ScheduledTopic.NAME)) {
             await().untilAsserted(() -> assertThat(
-                            raw.produce(scheduled("later-free", TEXT), good, scheduled("later", TEXT))
+                            raw.produce(scheduled("reminders-free", TEXT), good, scheduled("reminders", TEXT))
                                     .recordErrors())
                     .singleElement()
                     .matches(error -> error.batchIndex() == 2
@@ -115,7 +115,7 @@ class TopicContractsTest {
             assertThat(raw.send(batch).receive().baseOffset()).isEqualTo(first.baseOffset());
         }
         // The first record is the one by which the topic was found ready.
-        assertThat(cluster.awaitRecords("later", 3)).hasSize(3);
+        assertThat(cluster.awaitRecords("reminders", 3)).hasSize(3);
     }
 
     private static SimpleRecord scheduled(String topic, byte[] value) {

@@ -6,6 +6,8 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.limits.conventions.ScheduledTopic;
+import io.ottla.limits.level.Capability;
 import io.ottla.protocol.api.IdleConnection;
 import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.TestBroker;
@@ -207,6 +209,21 @@ class MetadataHandlerTest {
         assertThat(created.isInternal()).isTrue();
         assertThat(created.partitions()).hasSize(7);
         assertThat(node.image().config(io.ottla.actors.metadata.ConfigResource.topic("__consumer_offsets")))
+                .containsEntry("cleanup.policy", "compact");
+    }
+
+    @Test
+    void createsTheTopicOfScheduledRecordsAtFirstUseOnceTheLevelAllowsIt() {
+        node.with("auto.create.topics.enable", "false");
+        MetadataRequestData request = named(ScheduledTopic.NAME).setAllowAutoTopicCreation(false);
+        int level = Capability.SCHEDULED_RECORDS.level();
+
+        node.publish(new MetadataEvent.FeatureChanged("ottla.version", level - 1));
+        assertThat(only(ask(12, request)).errorCode()).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION.code());
+
+        node.publish(new MetadataEvent.FeatureChanged("ottla.version", level));
+        assertThat(only(ask(12, request)).partitions()).hasSize(1);
+        assertThat(node.image().config(io.ottla.actors.metadata.ConfigResource.topic(ScheduledTopic.NAME)))
                 .containsEntry("cleanup.policy", "compact");
     }
 
