@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.Folders;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.NodeView;
@@ -14,10 +15,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ottla dev --nodes 3}: one command starts a cluster whose nodes may be killed, and tells how. */
 @Tag("faults")
@@ -34,9 +35,11 @@ class DevNodesIT {
     }
 
     @Test
-    void itsNodesAreAClusterThatOutlivesOneOfThemAndTheyEndTogether() {
-        try (OttlaProcess dev =
-                OttlaProcess.start(NodeSettings.named("DevNodesIT").asDevNodes(3))) {
+    void itsNodesAreAClusterThatOutlivesOneOfThemAndTheyEndTogether(@TempDir Path folder) {
+        Path file = Folders.write(
+                folder.resolve("cluster.yaml"), "topics: {tried: {partitions: 3, replication-factor: 3}}");
+        try (OttlaProcess dev = OttlaProcess.start(
+                NodeSettings.named("DevNodesIT").asDevNodes(3).withOption("--apply=" + file))) {
             List<Told> nodes = told(dev);
             assertThat(nodes).extracting(Told::node).containsExactly(1, 2, 3);
             assertThat(nodes).allSatisfy(node -> {
@@ -46,9 +49,9 @@ class DevNodesIT {
             String bootstrap = nodes.stream().map(Told::kafka).collect(Collectors.joining(","));
             assertThat(dev.said())
                     .contains(
+                            "Applied " + file + ": 1 change.",
                             "3 nodes, Kafka at " + bootstrap,
                             "kill -9 " + nodes.get(0).pid());
-            JavaClients.createTopic(bootstrap, new NewTopic("tried", 3, (short) 3));
             JavaClients.produce(bootstrap, "tried", 0, 10);
             awaitBrokers(nodes.get(1), 1, 2, 3);
 
