@@ -57,7 +57,7 @@ public final class ConnectorOwners {
     }
 
     /** The owner that this cluster has signed into the stored configuration, or the cluster that it was restored from. */
-    Optional<String> ownerOf(String name, Map<String, String> stored) {
+    public Optional<String> ownerOf(String name, Map<String, String> stored) {
         String content = signedContent(name, OwnerLogin.strip(stored));
         return Optional.ofNullable(stored.get(OwnerLogin.OWNER))
                 .flatMap(signed -> key.get()

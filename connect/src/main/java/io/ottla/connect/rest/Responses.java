@@ -44,6 +44,12 @@ final class Responses {
         ArrayNode tasks = status.putArray("tasks");
         String type = request.node().plugins().type(connector.config());
         connector.taskUnits().forEach(task -> tasks.add(unitStatus(request, task, type, restarting.contains(task))));
+        if (request.flag("progress")) {
+            request.node()
+                    .owners()
+                    .ownerOf(connector.name(), connector.config())
+                    .ifPresent(owner -> status.put("owner", owner));
+        }
         return status.put("type", type);
     }
 
