@@ -24,6 +24,11 @@ record SettingLoss(String words, BiPredicate<String, String> loses) {
                     new SettingLoss(
                             "Records that the new policy does not keep" + GONE,
                             (now, next) -> !policies(now).containsAll(policies(next)))),
+            Map.entry(
+                    "ottla.retention.by",
+                    new SettingLoss(
+                            "Records whose timestamps are older than the retention" + GONE,
+                            (now, next) -> !now.equals(next) && next.equals("timestamp"))),
             lower("min.compaction.lag.ms", "Replaced values older than the new limit"),
             lower("delete.retention.ms", "Tombstones older than the new limit"),
             lower("ottla.compaction.versions", "The older values of each key"),

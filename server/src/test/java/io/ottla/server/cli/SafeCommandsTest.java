@@ -196,6 +196,8 @@ class SafeCommandsTest {
                     cleanup.policy=compact        | --delete-config cleanup.policy               | 2
                     cleanup.policy=compact,delete | --config cleanup.policy=compact              | 0
                     ottla.compaction.versions=3   | --delete-config ottla.compaction.versions    | 2
+                    segment.ms=1d                 | --config ottla.retention.by=timestamp        | 2
+                    ottla.retention.by=timestamp  | --delete-config ottla.retention.by           | 0
                     segment.ms=1d                 | --config unclean.leader.election.enable=true | 2
                     """)
     void aSettingNeedsYesExactlyIfItKeepsLessThanTheOneInForce(String present, String change, int exitCode) {
