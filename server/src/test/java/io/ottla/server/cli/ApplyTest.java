@@ -2,13 +2,18 @@ package io.ottla.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.server.Node;
+import io.ottla.server.cli.apply.LocalApply;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.server.options.SecureDefaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -39,15 +44,14 @@ class ApplyTest {
     }
 
     private static OnNode start(String name, String setting, String value) {
-        Map<String, String> settings = Map.of(
+        Map<String, String> settings = new HashMap<>(Map.of(
                 "authorizer.class.name",
                 SecureDefaults.AUTHORIZER,
                 "ottla.cluster.name",
                 name,
                 "ottla.connect.plugin.path",
-                folder.resolve("plugins").toString(),
-                setting,
-                value);
+                folder.resolve("plugins").toString()));
+        settings.put(setting, value);
         return new OnNode(
                 Node.start(NodeOptions.dev(folder.resolve(name)).onFreePorts().withSettings(settings)), folder);
     }
@@ -280,6 +284,93 @@ class ApplyTest {
     }
 
     @Test
+    void anAclIsPrunedOnlyWithYes() throws IOException {
+        apply(first, 0, "acls: {user: [ann, bob], topic: acl.a, operation: read, deny: true}", "--execute");
+        String fewer = "acls: {user: ann, topic: acl.a, operation: read, deny: true}";
+
+        assertThat(apply(first, 2, fewer, "--prune acl. --execute")).contains("!    What it denies may be allowed");
+        assertThat(export(first, "--prefix acl.")).contains("bob");
+        apply(first, 0, "acls: {user: bob, topic: acl.a, operation: read}", "--prune acl. --execute --yes");
+        assertThat(apply(first, 2, "{}", "--prune acl. --execute")).contains("!    Clients that need it");
+    }
+
+    @Test
+    void aConnectorKeepsItsOwnerUnlessTheFilesNameAnother() throws IOException {
+        String files = "connectors:\n  own.sink:\n    settings:\n" + SINK;
+        apply(first, 0, files + "    owner: ann\n", "--execute");
+
+        apply(first, 0, files + "      size: 2\n", "--execute");
+        assertThat(export(first, "--prefix own.")).contains("owner: ann");
+
+        String other = files + "      size: 2\n    owner: User:bob\n";
+        assertThat(apply(first, 0, other, "--execute")).contains("-    owner: ann\n+    owner: bob\n");
+        apply(first, 0, other, "--check");
+    }
+
+    @Test
+    void anOpenClusterRefusesAnOwnerBeforeTheFirstChangeAndALocalOneLeavesItOut() throws IOException {
+        OnNode open = start("open", "authorizer.class.name", "");
+        try (Node node = open.node()) {
+            String files = "topics: {t0: }\nconnectors:\n  sink:\n    owner: ann\n    settings:\n" + SINK;
+            assertThat(apply(open, 1, files, "--execute"))
+                    .contains("only in a cluster with ACLs", "nothing was changed");
+
+            assertThat(LocalApply.run(
+                            List.of(open.file(files)),
+                            Map.of(),
+                            node.kafka().toString(),
+                            node.httpUrl().toString(),
+                            Optional.empty()))
+                    .contains("2 changes");
+        }
+    }
+
+    @Test
+    void aVersionAfterThoseOfTheFilesIsADifference() throws IOException {
+        String files = "subjects: {late.s: {schema: '\"int\"'}}";
+        apply(first, 0, files, "--execute");
+        assertThat(apply(first, 0, files.replace("int", "long"), "--execute")).contains("~ subject late.s");
+
+        assertThat(apply(first, 1, files, "--check"))
+                .contains("the files end with version 1")
+                .doesNotContain("Nothing differs");
+        apply(first, 0, files, "--execute");
+    }
+
+    @Test
+    void theThrottleOfAMoveStaysAndIsNoDifference() throws IOException {
+        String throttle = "follower.replication.throttled.replicas";
+        first.run(0, "topic create moving --config " + throttle + "=0:1");
+
+        apply(first, 0, "topics: {moving: }", "--check");
+        assertThat(export(first, "--prefix moving")).doesNotContain(throttle);
+        apply(first, 1, "topics: {moving: {settings: {" + throttle + ": '0:2'}}}", "--check");
+    }
+
+    @Test
+    void aChangedPasswordIsFoundAndSetOnlyWithYes() throws IOException {
+        Map<String, String> logins =
+                Map.of("listeners", "SASL_PLAINTEXT://127.0.0.1:0", "sasl.enabled.mechanisms", "SCRAM-SHA-512");
+        NodeOptions options = NodeOptions.dev(folder.resolve("logins")).onFreePorts();
+        try (Node node = Node.start(options.withSettings(logins).withFirstUser(FirstUser.of("admin", "open-sesame")))) {
+            OnNode secured = new OnNode(node, folder);
+            String admin = " --login admin --login-password-file " + folder.resolve("secret");
+            String files = "users: {ann: {password: 'hush \"1\" \\'}, bob: {password: hush-b}}";
+            apply(secured, 0, files, "--execute" + admin);
+            assertThat(apply(secured, 0, files, "--check" + admin)).doesNotContain("Not compared");
+
+            String rotated = "users: {ann: {password: hush-2}, bob: {password: hush-b}, admin: }";
+            assertThat(apply(secured, 2, rotated, "--execute" + admin))
+                    .contains("~ user ann", "!    Clients with the old password", "1 to change")
+                    .doesNotContain("hush");
+            apply(secured, 0, rotated, "--execute --yes" + admin);
+
+            secured.run(0, "topic list --login ann --login-password-file " + secured.file("hush-2"));
+            apply(secured, 1, files, "--check" + admin);
+        }
+    }
+
+    @Test
     void aTeamAppliesItsPrefixAndIsToldWhatItCannotSee() throws IOException {
         OnNode team = start("team", "allow.everyone.if.no.acl.found", "true");
         try {
@@ -291,10 +382,17 @@ class ApplyTest {
             String files = "topics: {shop.a: {settings: {retention.ms: 30d}}}\nsubjects: {shop.s: {schema: '\"int\"'}}";
             String own = "--prune shop. --kind topics,subjects ";
 
-            apply(team, 0, files.replace("topics: {", "topics: {shop.b: , "), "--execute");
-            assertThat(apply(team, 0, files, own + "--execute --yes")).contains("- topic shop.b");
+            // The team sees no groups, and a stopped application loses its group after a week.
+            String ofStreams = "topics: {shop.b: , shop.my-app-counts-changelog: , shop.my-app-x-repartition: ,"
+                    + " shop.my-app-KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-0000000014-topic: }\n"
+                    + "subjects: {shop.my-app-counts-changelog-value: {schema: '\"int\"'}}";
+            apply(team, 0, ofStreams, "--execute");
+            assertThat(apply(team, 0, files, own + "--execute --yes"))
+                    .contains("- topic shop.b", "1 to delete", "left alone");
             assertThat(apply(team, 0, files, own + "--check")).contains("No difference in what you may see.");
-            assertThat(export(team, "--prefix shop. --kind topics,subjects")).contains("shop.a", "shop.s");
+            assertThat(export(team, "--prefix shop. --kind topics,subjects"))
+                    .contains("shop.a", "shop.s")
+                    .doesNotContain("my-app");
 
             assertThat(apply(team, 1, files, "--prune shop. --check"))
                     .contains("not listed: acls", "incomplete")

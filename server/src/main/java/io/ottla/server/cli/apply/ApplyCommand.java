@@ -12,6 +12,7 @@ import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.Words;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
@@ -92,6 +93,14 @@ public final class ApplyCommand implements Callable<Integer> {
     /** A caller who may not read the ACLs cannot know whether one of them hides a single name. */
     private int conclude(Run run, ClusterName name, boolean certain) {
         boolean complete = run.remarks().unseen().isEmpty();
+        Set<String> lasting = run.remarks().lasting();
+        console.out()
+                .print(Run.lines(lasting.stream()
+                        .map(line -> "No plan changes this: " + line)
+                        .toList()));
+        if (run.plan().changes().isEmpty() && !lasting.isEmpty()) {
+            return check ? ExitCode.SOFTWARE : ExitCode.OK;
+        }
         if (run.plan().changes().isEmpty()) {
             console.out()
                     .println(

@@ -26,7 +26,7 @@ public final class LocalApply {
 
     /**
      * Carries out a plan without losses, and returns lines about it. Topics get at most as many replicas as brokers run.
-     * A cluster without an authorizer gets no users and ACLs.
+     * A cluster without an authorizer gets no users, ACLs and owners of connectors.
      *
      * @param clientConfig the properties with which to log in
      * @throws CommandFailure with the file and line of each cause
@@ -44,7 +44,7 @@ public final class LocalApply {
             boolean open = !target.hasAcls() && kinds.removeAll(Set.of(Kind.USERS, Kind.ACLS));
             int most = target.brokers();
             List<Item> files = ClusterFiles.read(paths, kinds, environment).stream()
-                    .map(item -> withReplicas(item, most))
+                    .map(item -> adapted(item, most, open))
                     .toList();
             Run run = new Run(target, files, kinds, Scope.NONE);
             run.check();
@@ -56,6 +56,7 @@ public final class LocalApply {
                                     + " Use 'ottla apply --execute --yes' for that."));
             run.requireNoRefusal(true, "nothing was changed");
             run.execute();
+            run.remarks().warnings().addAll(run.remarks().lasting());
             return Run.lines(run.remarks().warnings().stream()
                             .map(line -> "warning: " + line)
                             .toList())
@@ -67,8 +68,11 @@ public final class LocalApply {
         }
     }
 
-    private static Item withReplicas(Item item, int most) {
+    private static Item adapted(Item item, int most, boolean open) {
         Map<String, Value> fields = new HashMap<>(item.fields());
+        if (open) {
+            fields.remove(Item.OWNER);
+        }
         fields.computeIfPresent(
                 Item.REPLICAS,
                 (_, value) -> Integer.parseInt(value.known()) > most

@@ -22,7 +22,8 @@ public final class ClientSecurity {
         return protocol(settings).endsWith("SSL");
     }
 
-    static boolean usesSasl(Map<String, String> settings) {
+    /** Whether the protocol has a login. */
+    public static boolean usesSasl(Map<String, String> settings) {
         return protocol(settings).startsWith("SASL");
     }
 

@@ -37,15 +37,23 @@ record AclSection(Target target, Remarks remarks) implements Section {
 
     @Override
     public void change(List<Change> changes, boolean dryRun) {
+        boolean deleted = changes.getFirst().action() == Change.Action.DELETE;
         if (dryRun) {
+            if (deleted) {
+                changes.forEach(change -> remarks.lose(
+                        change,
+                        List.of(
+                                denies(binding(change))
+                                        ? "What it denies may be allowed at once."
+                                        : "Clients that need it are refused at once.")));
+            }
             target.requireAlter();
             return;
         }
-        boolean deleted = changes.getFirst().action() == Change.Action.DELETE;
         for (boolean denying : List.of(!deleted, deleted)) {
             List<AclBinding> acls = changes.stream()
-                    .map(change -> ((Key.Acl) change.key()).binding())
-                    .filter(acl -> denying == (acl.entry().permissionType() == AclPermissionType.DENY))
+                    .map(AclSection::binding)
+                    .filter(acl -> denying == denies(acl))
                     .toList();
             for (List<AclBinding> batch : Section.batches(acls, BATCH)) {
                 if (deleted) {
@@ -59,9 +67,17 @@ record AclSection(Target target, Remarks remarks) implements Section {
         }
     }
 
+    private static AclBinding binding(Change change) {
+        return ((Key.Acl) change.key()).binding();
+    }
+
+    private static boolean denies(AclBinding acl) {
+        return acl.entry().permissionType() == AclPermissionType.DENY;
+    }
+
     private boolean create(List<AclBinding> acls, List<Change> changes) {
         var answers = target.admin().createAcls(acls).values();
-        changes.forEach(change -> Optional.ofNullable(answers.get(((Key.Acl) change.key()).binding()))
+        changes.forEach(change -> Optional.ofNullable(answers.get(binding(change)))
                 .ifPresent(answer -> remarks.attempt(change.item(), () -> result(answer))));
         return answers.values().stream().noneMatch(KafkaFuture::isCompletedExceptionally);
     }

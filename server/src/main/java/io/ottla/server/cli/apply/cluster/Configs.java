@@ -2,6 +2,7 @@ package io.ottla.server.cli.apply.cluster;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import io.ottla.actors.metadata.Mover;
 import io.ottla.admin.Settings;
 import io.ottla.server.cli.apply.state.Change;
 import io.ottla.server.cli.apply.state.Item;
@@ -72,7 +73,7 @@ record Configs(Kind kind, Admin admin, Remarks remarks) {
         Map<String, String> typed = wanted == null ? Map.of() : wanted.texts();
         Map<String, Value> values = new HashMap<>();
         for (ConfigEntry entry : config.entries()) {
-            if (entry.source() == source) {
+            if (entry.source() == source && (typed.containsKey(entry.name()) || !isOfMove(entry.name()))) {
                 String text = typed.get(entry.name());
                 values.put(
                         entry.name(),
@@ -82,6 +83,11 @@ record Configs(Kind kind, Admin admin, Remarks remarks) {
             }
         }
         return values;
+    }
+
+    /** Ottla and Kafka's tools set these for the time of a move of replicas. */
+    private static boolean isOfMove(String setting) {
+        return setting.equals(Mover.OPERATOR_THROTTLE) || setting.endsWith(".replication.throttled.replicas");
     }
 
     /** Changes the settings of each item together. */

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Connectors, through Connect's REST API. */
 record ConnectorSection(Target target, Remarks remarks) implements Section {
     private static final String CLASS = "connector.class";
+    private static final String USER = "User:";
 
     @Override
     public List<Item> read(Map<String, Item> wanted, Scope scope) {
@@ -32,12 +34,32 @@ record ConnectorSection(Target target, Remarks remarks) implements Section {
             if (wanted.containsKey(name) || scope.covers(name)) {
                 JsonNode config = send("GET", ConnectOptions.path(name) + "/config", null);
                 connectors.add(item(
-                        name,
-                        config,
-                        passwordsByPlugin.computeIfAbsent(config.path(CLASS).asText(), this::passwords)));
+                                name,
+                                config,
+                                passwordsByPlugin.computeIfAbsent(
+                                        config.path(CLASS).asText(), this::passwords))
+                        .withFields(owner(name, wanted.get(name))));
             }
         }
         return connectors;
+    }
+
+    /** A connector without an owner differs from files that name one. */
+    private Map<String, Value> owner(String name, @Nullable Item wanted) {
+        return owner(name)
+                .or(() -> Optional.ofNullable(wanted)
+                        .flatMap(item -> item.field(Item.OWNER))
+                        .map(_ -> "(none)"))
+                .map(user -> Map.of(Item.OWNER, Value.of(user)))
+                .orElse(Map.of());
+    }
+
+    private Optional<String> owner(String name) {
+        return Optional.of(send("GET", ConnectOptions.path(name) + "/status?progress=true", null)
+                        .path("owner")
+                        .asText())
+                .filter(principal -> principal.startsWith(USER))
+                .map(principal -> principal.substring(USER.length()));
     }
 
     private static Item item(String name, JsonNode config, Set<String> passwords) {
@@ -89,11 +111,15 @@ record ConnectorSection(Target target, Remarks remarks) implements Section {
         if (!dryRun) {
             String owner = connector
                     .field(Item.OWNER)
+                    // Connect would give it the rights of the caller, who is an administrator.
+                    .or(() -> change.action() == Change.Action.UPDATE ? owner(connector.name()) : Optional.empty())
                     .map(user -> "?owner=" + RegistryConnection.encode(user))
                     .orElse("");
             send("PUT", path + "/config" + owner, config);
         } else if (plugin.isEmpty()) {
             remarks.refuse(connector, "it needs the setting " + CLASS);
+        } else if (connector.field(Item.OWNER).isPresent() && !target.hasAcls()) {
+            remarks.refuse(connector, "it can have an owner only in a cluster with ACLs");
         } else {
             for (JsonNode setting :
                     send("PUT", path(plugin) + "/validate", config).path("configs")) {

@@ -23,6 +23,7 @@ public final class Remarks {
     private final Set<String> denials = new ConcurrentSkipListSet<>();
     private final Set<String> unseen = new ConcurrentSkipListSet<>();
     private final Set<String> warnings = new ConcurrentSkipListSet<>();
+    private final Set<String> lasting = new ConcurrentSkipListSet<>();
     private final Map<Key, List<String>> losses = new ConcurrentHashMap<>();
 
     /** Why the files cannot be applied, each with its file and line. */
@@ -43,6 +44,11 @@ public final class Remarks {
     /** What the operator should know, although the run goes on. */
     public Set<String> warnings() {
         return warnings;
+    }
+
+    /** The differences that no plan removes. */
+    public Set<String> lasting() {
+        return lasting;
     }
 
     /** What each change destroys, in sentences. */

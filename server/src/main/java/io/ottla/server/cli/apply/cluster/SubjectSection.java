@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Subjects, and the registry's settings. Reading tries the files on a {@link RegistryCopy}, which tells what is registered already. */
@@ -71,8 +72,9 @@ final class SubjectSection implements Section {
             trying(subject, () -> order.visit(subject));
             found.add(configured
                     .getOrDefault(subject.name(), Present.in(present, subject.name()))
-                    .withVersions(subject.versions().stream()
-                            .filter(registered::containsKey)
+                    .withVersions(Stream.concat(
+                                    Present.in(present, subject.name()).versions().stream(),
+                                    subject.versions().stream().filter(registered::containsKey))
                             .toList()));
         }
         return found.stream().map(this::withoutDefault).toList();
@@ -82,7 +84,10 @@ final class SubjectSection implements Section {
     private Set<String> load(Scope scope) {
         Set<String> names = new TreeSet<>(wanted.keySet());
         if (!scope.isEmpty()) {
-            registry.names().stream().filter(scope::covers).forEach(names::add);
+            registry.names().stream()
+                    .filter(scope::covers)
+                    .filter(name -> !TopicSection.isOfStreams(name.replaceFirst("-(key|value)$", "")))
+                    .forEach(names::add);
             if (!scope.prefixes().stream().allMatch(this::seesAllUnder)) {
                 remarks.unseen().add("subjects: ACLs may hide some from you");
             }
@@ -193,7 +198,7 @@ final class SubjectSection implements Section {
                         subject,
                         "an earlier one of its versions is not registered, and would become the latest; remove it");
             } else if (index == subject.versions().size() - 1 && number < last) {
-                remarks.warnings()
+                remarks.lasting()
                         .add(subject.key().title() + ": the files end with version " + number
                                 + ", and the registry with " + last);
             }

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
@@ -51,7 +52,7 @@ record TopicSection(Admin admin, Remarks remarks) implements Section {
     @Override
     public List<Item> read(Map<String, Item> wanted, Scope scope) {
         Set<String> names = new TreeSet<>(wanted.keySet());
-        names.addAll(listed(scope));
+        names.addAll(listed(scope, wanted.keySet()));
         Map<String, TopicDescription> topics = new TreeMap<>();
         for (List<String> batch : Section.batches(names, READ_BATCH)) {
             admin.describeTopics(batch)
@@ -81,7 +82,7 @@ record TopicSection(Admin admin, Remarks remarks) implements Section {
                         Item.PARTITIONS, Value.of(topic.partitions().size()), Item.REPLICAS, Value.of(replicas)));
     }
 
-    private Set<String> listed(Scope scope) {
+    private Set<String> listed(Scope scope, Set<String> wanted) {
         if (scope.isEmpty()) {
             return Set.of();
         }
@@ -90,6 +91,7 @@ record TopicSection(Admin admin, Remarks remarks) implements Section {
         }
         Set<String> names = new TreeSet<>(result(admin.listTopics().names()));
         names.removeIf(name -> !scope.covers(name)
+                || wanted.contains(name)
                 || name.startsWith("__")
                 || name.startsWith("_ottla")
                 || TopicPurpose.of(name).isPresent()
@@ -99,6 +101,13 @@ record TopicSection(Admin admin, Remarks remarks) implements Section {
                     .map(GroupListing::groupId)
                     .toList();
             names.removeIf(name -> groups.stream().anyMatch(id -> ApplicationReset.isNamedFor(id, name)));
+            List<String> likely =
+                    names.stream().filter(TopicSection::isOfStreams).toList();
+            if (!likely.isEmpty()) {
+                likely.forEach(names::remove);
+                remarks.warnings()
+                        .add("left alone, as internal topics of Streams applications: " + String.join(", ", likely));
+            }
             LinkAdmin links = new LinkAdmin(admin);
             if (links.isOttla() && Visibility.ofCluster(admin)) {
                 links.mirrors(names).values().stream()
@@ -107,6 +116,13 @@ record TopicSection(Admin admin, Remarks remarks) implements Section {
             }
         }
         return names;
+    }
+
+    /** The name alone decides. ACLs may hide the application's group, and that of a stopped one expires before its state. */
+    static boolean isOfStreams(String topic) {
+        return IntStream.range(1, topic.length())
+                .anyMatch(
+                        end -> topic.charAt(end) == '-' && ApplicationReset.isNamedFor(topic.substring(0, end), topic));
     }
 
     /** The partitions always stay, because they decide where keys go. */
@@ -196,7 +212,10 @@ record TopicSection(Admin admin, Remarks remarks) implements Section {
         } else if (TopicPurpose.of(topic.name()).isPresent()) {
             remarks.refuse(topic, "Ottla needs it with the partitions that it has");
         } else {
-            remarks.warnings().add(topic.key().title() + ": with more partitions, keys may move to other partitions");
+            if (dryRun) {
+                remarks.warnings()
+                        .add(topic.key().title() + ": with more partitions, keys may move to other partitions");
+            }
             remarks.attempt(
                     topic,
                     () -> result(admin.createPartitions(

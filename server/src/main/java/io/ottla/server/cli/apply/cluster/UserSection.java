@@ -1,23 +1,64 @@
 package io.ottla.server.cli.apply.cluster;
 
+import static io.ottla.clients.KafkaResults.result;
+
 import io.ottla.admin.access.Users;
 import io.ottla.server.cli.apply.state.Change;
 import io.ottla.server.cli.apply.state.Item;
 import io.ottla.server.cli.apply.state.Key;
 import io.ottla.server.cli.apply.state.Kind;
 import io.ottla.server.cli.apply.state.Scope;
+import io.ottla.server.cli.apply.state.Value;
+import io.ottla.server.cli.options.ClientSecurity;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 
-/** Users with SCRAM credentials. A password cannot be compared, so only a new user gets the one of the files. */
+/** Users with SCRAM credentials. No cluster tells a password, so a login compares it. */
 record UserSection(Target target, Remarks remarks) implements Section {
     @Override
     public List<Item> read(Map<String, Item> wanted, Scope scope) {
-        return new Users(target.admin())
-                .list().stream()
-                        .map(user -> Item.of(new Key.Named(Kind.USERS, user.name()), Map.of()))
-                        .toList();
+        return Section.concurrently(
+                new Users(target.admin()).list(),
+                user -> Item.of(new Key.Named(Kind.USERS, user.name()), Map.of())
+                        .withFields(Optional.ofNullable(wanted.get(user.name()))
+                                .flatMap(UserSection::password)
+                                .flatMap(password ->
+                                        logsIn(user, password).map(same -> new Value(same ? password : "", true, "")))
+                                .map(value -> Map.of(Item.PASSWORD, value))
+                                .orElse(Map.of())));
+    }
+
+    private static Optional<String> password(Item user) {
+        return user.field(Item.PASSWORD).filter(text -> !text.isBlank());
+    }
+
+    /** Empty if the caller's listener does not take the user's mechanism. */
+    private Optional<Boolean> logsIn(Users.User user, String password) {
+        Map<String, String> settings = new HashMap<>();
+        target.options().clientSettings(Map.of()).forEach((name, value) -> settings.put(name, value.toString()));
+        if (!ClientSecurity.usesSasl(settings) || user.mechanisms().isEmpty()) {
+            return Optional.empty();
+        }
+        String own = settings.getOrDefault(SaslConfigs.SASL_MECHANISM, "");
+        settings.keySet().removeIf(name -> name.startsWith("sasl."));
+        settings.put(
+                SaslConfigs.SASL_MECHANISM,
+                user.mechanisms().contains(own) ? own : user.mechanisms().getLast());
+        ClientSecurity.addLogin(settings, user.name(), password);
+        try (Admin admin = Admin.create(Map.<String, Object>copyOf(settings))) {
+            var _ = result(admin.describeCluster().clusterId());
+            return Optional.of(true);
+        } catch (SaslAuthenticationException refused) {
+            return Optional.of(false);
+        } catch (UnsupportedSaslMechanismException other) {
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -25,10 +66,12 @@ record UserSection(Target target, Remarks remarks) implements Section {
         Users users = new Users(target.admin());
         for (Change change : changes) {
             Item user = change.item();
-            Optional<String> password = user.field(Item.PASSWORD).filter(text -> !text.isBlank());
+            Optional<String> password = password(user);
             boolean deleted = change.action() == Change.Action.DELETE;
             if (deleted) {
                 remarks.lose(change, List.of("Its password is lost, and its connections and tokens end."));
+            } else if (change.action() == Change.Action.UPDATE) {
+                remarks.lose(change, List.of("Clients with the old password cannot log in any more."));
             } else if (password.isEmpty()) {
                 remarks.refuse(user, "a new user needs a password");
             }
@@ -38,7 +81,12 @@ record UserSection(Target target, Remarks remarks) implements Section {
                 } else if (!deleted) {
                     Users.checkName(user.name());
                     password.filter(_ -> !dryRun)
-                            .ifPresent(text -> users.store(user.name(), text, Users.BOTH_MECHANISMS));
+                            .ifPresent(text -> users.store(
+                                    user.name(),
+                                    text,
+                                    change.action() == Change.Action.UPDATE
+                                            ? users.credentials(user.name())
+                                            : Users.BOTH_MECHANISMS));
                 }
             });
         }

@@ -165,7 +165,9 @@ public final class ClusterFiles {
                     int count = value.number(name.equals(Item.REPLICAS) ? Short.MAX_VALUE : Integer.MAX_VALUE);
                     fields.put(name, new Value(Integer.toString(count), false, value.place()));
                 }
-                default -> fields.put(name, new Value(value.text(), name.equals(Item.PASSWORD), value.place()));
+                case Item.OWNER ->
+                    fields.put(name, new Value(value.text().replaceFirst("^User:", ""), false, value.place()));
+                default -> fields.put(name, new Value(value.text(), true, value.place()));
             }
         });
         Value name = key.kind() == Kind.CONNECTORS ? settings.remove("name") : null;

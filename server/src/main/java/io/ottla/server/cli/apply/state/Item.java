@@ -22,10 +22,10 @@ public record Item(
     /** A field of topics. */
     public static final String REPLICAS = "replication-factor";
 
-    /** A field of users. No cluster tells it. */
+    /** A field of users. Only a login tells whether the cluster has it. */
     public static final String PASSWORD = "password";
 
-    /** A field of connectors. No cluster tells it. */
+    /** A field of connectors. */
     public static final String OWNER = "owner";
 
     /** The setting of subjects that has the compatibility mode. */

@@ -96,7 +96,7 @@ public record Plan(List<Change> changes, long uncompared) {
     }
 
     private static long uncompared(Item wanted, Item found) {
-        return (wanted.fields().containsKey(Item.PASSWORD) ? 1 : 0)
+        return (wanted.fields().containsKey(Item.PASSWORD) && !found.fields().containsKey(Item.PASSWORD) ? 1 : 0)
                 + found.settings().entrySet().stream()
                         .filter(one -> one.getValue().text() == null
                                 && wanted.settings().containsKey(one.getKey()))
