@@ -124,6 +124,16 @@ public final class LinkSecrets {
                 .map(clear -> stored(image, name, clear));
     }
 
+    /** Whether two stored values mean the same. Each encryption gives another text, and a new text makes the link reconnect. */
+    public static boolean areEqual(MetadataImage image, String name, Optional<String> one, Optional<String> other) {
+        if (!isSecret(name) || one.isEmpty() || other.isEmpty()) {
+            return one.equals(other);
+        }
+        byte[] secret = NodeSecret.of(image).orElseThrow();
+        Optional<String> clear = decrypt(secret, one.get());
+        return clear.isPresent() && clear.equals(decrypt(secret, other.get()));
+    }
+
     private static String decrypt(MetadataImage image, String stored) {
         return decrypt(NodeSecret.of(image).orElseThrow(), stored)
                 .orElseThrow(() ->

@@ -82,7 +82,8 @@ final class LinkDecisions {
             Optional<String> value = given.map(text -> LinkSecrets.underCurrentSecret(image, name, text)
                     .orElseThrow(
                             () -> LinkArguments.invalid("The cluster's secret was replaced meanwhile. Try again.")));
-            if (!name.equals(Links.ACTION) && !value.equals(Optional.ofNullable(before.get(name)))) {
+            if (!name.equals(Links.ACTION)
+                    && !LinkSecrets.areEqual(image, name, value, Optional.ofNullable(before.get(name)))) {
                 value.ifPresentOrElse(text -> after.put(name, text), () -> after.remove(name));
                 events.add(new MetadataEvent.ConfigChanged(Links.resource(link), name, value));
             }

@@ -120,6 +120,26 @@ class SecretDecisionsTest {
         }
     }
 
+    @Test
+    void anEqualPasswordChangesNoLink() {
+        createLink("east", image);
+
+        assertThat(setPassword("east", "tea")).isEmpty();
+        assertThat(setPassword("east", "coffee")).hasSize(1);
+    }
+
+    private List<?> setPassword(String link, String password) {
+        ConfigChange change = new ConfigChange(
+                Links.resource(link),
+                Map.of(
+                        Links.ACTION,
+                        Optional.of("update"),
+                        PASSWORD,
+                        Optional.of(LinkSecrets.stored(image, PASSWORD, password))));
+        return LinkDecisions.alter(image, change, new TopicDecisions(new ControllerDefaults(1, 1, 100), random))
+                .events();
+    }
+
     private Errors createLink(String name, MetadataImage ofTheNode) {
         ConfigChange change = new ConfigChange(
                 Links.resource(name),
