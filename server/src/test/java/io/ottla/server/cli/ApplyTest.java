@@ -267,6 +267,56 @@ class ApplyTest {
     }
 
     @Test
+    void pruningSparesWhatALinkHasCopiedAlsoAfterAFailover() throws IOException {
+        String copied = """
+                acls: {user: ann, role: consumer, topic: dr.a, operation: write}
+                topics: {dr.a: }
+                subjects: {dr.a-value: {schema: '"int"'}}
+                """;
+        apply(second, 0, copied, "--execute");
+        OnNode standby = start("standby", "super.users", "User:ANONYMOUS");
+        try (Node node = standby.node()) {
+            String files = "links: {dr: {settings: {topics: dr.a, sync.interval.ms: 200, bootstrap.servers: '"
+                    + second.node().kafka() + "'}}}\n";
+            String all = "--prune * --execute --yes";
+            assertThat(export(standby, "")).isEqualTo("{}\n");
+            assertThat(apply(standby, 0, files, all)).doesNotContain("already has the topic");
+            Awaitility.await().untilAsserted(() -> apply(standby, 0, copied, "--kind acls,subjects --check"));
+
+            assertThat(apply(standby, 0, files, all)).contains("Nothing differs.");
+            assertThat(export(standby, "")).startsWith("links:");
+            standby.run(0, "acl add --user bob --topic dr.a --operation read");
+            assertThat(apply(standby, 0, files, all)).contains("- acl User:bob", "1 to delete");
+
+            CapturedCli.expect(0, "mirror link failover dr --all --url " + node.httpUrl());
+            String failedOver = export(standby, "");
+            assertThat(failedOver).contains("  dr.a:", "dr.a-value:", "user: ann");
+            assertThat(apply(standby, 0, files, all)).doesNotContain("to delete");
+            assertThat(apply(standby, 1, files, "--prune * --check")).contains("topic dr.a: it came through link dr");
+            assertThat(apply(standby, 1, "{}", all)).contains("link dr: ", "nothing was changed");
+            assertThat(export(standby, "")).isEqualTo(failedOver);
+
+            assertThat(apply(standby, 0, failedOver.replaceFirst("(?s)links:.*", ""), all))
+                    .contains("- link dr", "1 to delete");
+        }
+    }
+
+    @Test
+    void aSubjectThatMustStayIsRefusedBeforeTheFirstChange() throws IOException {
+        String referrer = "{schema: '[\"null\", \"E\"]', references: {E: ref.in.e}}";
+        apply(
+                first,
+                0,
+                "subjects: {ref.in.e: {schema: '{\"type\": \"enum\", \"name\": \"E\", \"symbols\": [\"A\"]}'},"
+                        + " ref.in.user: " + referrer + ", ref.out: " + referrer + "}",
+                "--execute");
+
+        assertThat(apply(first, 1, "{}", "--prune ref.in. --execute --yes"))
+                .contains("subject ref.in.e: ref.out refers to it", "nothing was changed");
+        assertThat(apply(first, 0, "{}", "--prune ref. --execute --yes")).contains("3 to delete");
+    }
+
+    @Test
     void aSecondRunOfSingleCommandsSucceedsOrNamesWhatDiffers() throws IOException {
         first.run(0, "topic create twice --partitions 2 --config retention.ms=30d");
         String create = "topic create twice --if-not-exists --partitions ";
@@ -281,6 +331,18 @@ class ApplyTest {
         first.run(0, add + " --if-not-exists");
         assertThat(first.run(0, add + " --if-not-exists").out()).contains("exists already");
         assertThat(first.run(1, add).err()).contains("--if-not-exists");
+    }
+
+    @Test
+    void aHiddenSettingOfTheNodesIsSetAgain() throws IOException {
+        apply(first, 0, "settings: {plugin.secret: hush-1}", "--execute");
+        String rotated = "settings: {plugin.secret: hush-2}";
+
+        apply(first, 0, rotated, "--check");
+        assertThat(apply(first, 0, rotated, "--execute"))
+                .contains("cluster settings: plugin.secret", "The secrets were set.")
+                .doesNotContain("hush");
+        first.run(0, "setting unset plugin.secret --yes");
     }
 
     @Test
@@ -348,9 +410,12 @@ class ApplyTest {
     }
 
     @Test
-    void aChangedPasswordIsFoundAndSetOnlyWithYes() throws IOException {
-        Map<String, String> logins =
-                Map.of("listeners", "SASL_PLAINTEXT://127.0.0.1:0", "sasl.enabled.mechanisms", "SCRAM-SHA-512");
+    void passwordsAreRotatedWithYesAndLockNobodyOut() throws IOException {
+        Map<String, String> logins = Map.of(
+                "listeners", "SASL_PLAINTEXT://127.0.0.1:0",
+                "sasl.enabled.mechanisms", "SCRAM-SHA-512",
+                "authorizer.class.name", SecureDefaults.AUTHORIZER,
+                "super.users", "User:admin");
         NodeOptions options = NodeOptions.dev(folder.resolve("logins")).onFreePorts();
         try (Node node = Node.start(options.withSettings(logins).withFirstUser(FirstUser.of("admin", "open-sesame")))) {
             OnNode secured = new OnNode(node, folder);
@@ -367,7 +432,60 @@ class ApplyTest {
 
             secured.run(0, "topic list --login ann --login-password-file " + secured.file("hush-2"));
             apply(secured, 1, files, "--check" + admin);
+
+            aLinkFollowsItsPassword(secured, admin);
+            theCallerAndTheLastAdministratorStay(secured, admin);
         }
+    }
+
+    private static void aLinkFollowsItsPassword(OnNode source, String admin) throws IOException {
+        String atSource = "users: {bob: {password: %s}}\ntopics: {keyed: }\n"
+                + "acls: {user: bob, topic: keyed, operation: [read, describe-configs]}";
+        String link = """
+                links:
+                  keyed:
+                    settings:
+                      bootstrap.servers: %s
+                      topics: keyed
+                      topics.exclude: _schemas
+                      acl.sync.enable: false
+                      security.protocol: SASL_PLAINTEXT
+                      sasl.mechanism: SCRAM-SHA-512
+                      sasl.jaas.config: org.apache.kafka.common.security.scram.ScramLoginModule required username="bob" password="hush-b";
+                """.formatted(source.node().kafka());
+        String status = "mirror link status keyed --url " + first.node().httpUrl();
+        apply(source, 0, atSource.formatted("hush-b"), "--execute" + admin);
+        apply(first, 0, link, "--execute");
+        try {
+            apply(source, 0, atSource.formatted("hush-c"), "--execute --yes" + admin);
+            String rotated = link.replace("hush-b", "hush-c");
+            apply(first, 0, rotated, "--check");
+            String plan = apply(first, 0, rotated, "--execute");
+
+            Awaitility.await()
+                    .untilAsserted(() ->
+                            assertThat(CapturedCli.expect(0, status)).contains("MIRRORING", "would lose 0 offsets"));
+            assertThat(plan).contains("link keyed: sasl.jaas.config").doesNotContain("hush");
+        } finally {
+            CapturedCli.expect(0, status.replace("status keyed", "failover keyed --all"));
+            Awaitility.await().untilAsserted(() -> apply(first, 0, "{}", "--prune keyed --kind links --execute --yes"));
+            first.run(0, "topic delete keyed --yes");
+        }
+    }
+
+    private static void theCallerAndTheLastAdministratorStay(OnNode cluster, String admin) throws IOException {
+        cluster.run(0, "acl add --user ann --cluster --operation all" + admin);
+        String prune =
+                "--prune * --kind users --execute --yes --login ann --login-password-file " + cluster.file("hush-2");
+        assertThat(apply(cluster, 1, "users: {ann: }", prune))
+                .contains("user admin: it is the last administrator", "nothing was changed");
+        assertThat(apply(cluster, 1, "users: {admin: }", prune))
+                .contains("user ann: this command is logged in with it", "nothing was changed");
+
+        String own = "users: {admin: {password: hush-a}}\nsubjects: {own: {schema: '\"int\"'}}";
+        apply(cluster, 0, own, "--execute --yes" + admin);
+        String check = "--check --login admin --login-password-file " + cluster.file("hush-a");
+        Awaitility.await().untilAsserted(() -> apply(cluster, 0, own, check));
     }
 
     @Test

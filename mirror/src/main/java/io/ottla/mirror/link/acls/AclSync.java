@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBinding;
@@ -40,6 +41,12 @@ public final class AclSync {
     /** By subject, why the copies of the last round reach further than the mirrors, or less far than the clients may need. */
     public Map<String, String> warnings() {
         return warnings;
+    }
+
+    /** Tells the ACLs that this link has created. */
+    public static Predicate<AclBinding> copiesOf(Link link) {
+        Set<String> created = Notes.ACL.read(link).keySet();
+        return acl -> created.contains(AclPlan.key(acl));
     }
 
     public void sync(Link link, LinkAdmin source, LinkAdmin target, Collection<MirrorTopic> mirrors) {

@@ -81,6 +81,7 @@ public final class ApplyCommand implements Callable<Integer> {
                     .print(Run.lines(run.remarks().denials().stream()
                             .map(line -> "not checked: " + line)
                             .toList()));
+            PlanText.printRenewals(console.out(), run.plan());
             if (run.plan().uncompared() > 0) {
                 console.out()
                         .println("Not compared, because the cluster does not tell them: "
@@ -98,6 +99,10 @@ public final class ApplyCommand implements Callable<Integer> {
                 .print(Run.lines(lasting.stream()
                         .map(line -> "No plan changes this: " + line)
                         .toList()));
+        if (execute && run.plan().changes().isEmpty() && !run.plan().renewals().isEmpty()) {
+            run.execute();
+            console.out().println("The secrets were set.");
+        }
         if (run.plan().changes().isEmpty() && !lasting.isEmpty()) {
             return check ? ExitCode.SOFTWARE : ExitCode.OK;
         }

@@ -49,6 +49,14 @@ final class PlanText {
         out.flush();
     }
 
+    static void printRenewals(PrintStream out, Plan plan) {
+        out.print(Run.lines(plan.renewals().stream()
+                .map(change -> "Not told by the cluster, so --execute sets it again: "
+                        + change.key().title() + ": "
+                        + String.join(", ", change.newSettings().keySet()))
+                .toList()));
+    }
+
     /** Such as {@code 2 to create, 1 to change, 0 to delete}. */
     static String counts(Plan plan) {
         Map<Action, Long> counts =

@@ -26,14 +26,15 @@ final class Run {
     private static final int SHOWN_LINES = 50;
 
     private final Cluster cluster;
-    private final Supplier<Plan> comparison;
+    private final Supplier<List<Change>> comparison;
     private final Plan plan;
 
     /** Reads the cluster, and compares. */
     Run(Target target, List<Item> files, Set<Kind> kinds, Scope prune) {
         this.cluster = new Cluster(target);
         this.plan = cluster.plan(files, kinds, prune);
-        this.comparison = () -> new Cluster(target).plan(files, kinds, prune);
+        this.comparison =
+                () -> keepingLogin(new Cluster(target).plan(files, kinds, prune).changes());
         // What could not be read would look as if it were missing.
         requireNoRefusal(true, "nothing was changed");
     }
@@ -69,17 +70,35 @@ final class Run {
                 + (all.size() > SHOWN_LINES ? "and " + (all.size() - SHOWN_LINES) + " more\n" : "");
     }
 
-    /** Carries the plan out. It returns when the cluster shows the result, which a broker may learn after the acknowledgement. */
+    /**
+     * Carries the plan out. It returns when the cluster shows the result, which a broker may learn after the acknowledgement.
+     * The caller's own password changes after that, because no further request could log in.
+     */
     void execute() {
-        for (List<Change> step : plan.steps()) {
+        plan.steps().forEach(step -> carryOut(keepingLogin(step)));
+        if (!plan.changes().isEmpty()) {
+            awaitResult();
+        }
+        carryOut(plan.changes().stream().filter(cluster::endsLogin).toList());
+    }
+
+    private List<Change> keepingLogin(List<Change> changes) {
+        return changes.stream().filter(change -> !cluster.endsLogin(change)).toList();
+    }
+
+    private void carryOut(List<Change> step) {
+        if (!step.isEmpty()) {
             cluster.change(step, false);
             requireNoRefusal(true, "the plan was carried out in part; remove the cause, and run it again");
         }
+    }
+
+    private void awaitResult() {
         long deadline = System.nanoTime() + SETTLES_WITHIN.toNanos();
-        for (Plan rest = comparison.get(); !rest.changes().isEmpty(); rest = comparison.get()) {
+        for (List<Change> rest = comparison.get(); !rest.isEmpty(); rest = comparison.get()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new CommandFailure(
-                        lines(rest.changes().stream()
+                        lines(rest.stream()
                                         .map(change -> change.key().title() + " still differs")
                                         .toList()) + "the plan was carried out; run it again to see the differences");
             }

@@ -53,11 +53,12 @@ public final class Cluster {
     /** The items of these kinds in the scope. */
     public List<Item> export(Set<Kind> kinds, Scope scope) {
         requireLogin();
-        return kinds.stream()
+        List<Item> all = kinds.stream()
                 .flatMap(kind -> listed(kind, section -> section.export(scope)).stream())
                 .flatMap(List::stream)
                 .filter(item -> scope.covers(item.key().scopedName()))
                 .toList();
+        return new LinkCopies(target.admin(), remarks).forExport(all);
     }
 
     /** Reads what the files name and what may be pruned, and compares. */
@@ -76,7 +77,14 @@ public final class Cluster {
                         () -> present.addAll(Present.in(sections, kind).read(wanted, Scope.NONE)));
             }
         }
-        return Plan.of(files, present, prune);
+        return Plan.of(files, new LinkCopies(target.admin(), remarks).forPlan(present, files, prune), prune);
+    }
+
+    /** Whether the caller's login is void after this change. */
+    public boolean endsLogin(Change change) {
+        return change.key().kind() == Kind.USERS
+                && change.action() == Change.Action.UPDATE
+                && target.isCaller(change.key().name());
     }
 
     /** A refused login is one failure, and not one of each section. */

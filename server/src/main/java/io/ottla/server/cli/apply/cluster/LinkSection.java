@@ -76,6 +76,11 @@ record LinkSection(Target target, Remarks remarks) implements Section {
             case DELETE -> {
                 remarks.lose(change, List.of("Its settings and secrets are lost. Its topics stay."));
                 send("DELETE", "/" + name + query, null);
+                if (remarks.neededLinks().contains(change.key().name())) {
+                    remarks.refuse(
+                            change.item(),
+                            "the next run would prune what came through it; first add that to the files, as 'ottla export' prints it");
+                }
             }
         }
     }

@@ -24,6 +24,7 @@ public final class Remarks {
     private final Set<String> unseen = new ConcurrentSkipListSet<>();
     private final Set<String> warnings = new ConcurrentSkipListSet<>();
     private final Set<String> lasting = new ConcurrentSkipListSet<>();
+    private final Set<String> neededLinks = new ConcurrentSkipListSet<>();
     private final Map<Key, List<String>> losses = new ConcurrentHashMap<>();
 
     /** Why the files cannot be applied, each with its file and line. */
@@ -54,6 +55,11 @@ public final class Remarks {
     /** What each change destroys, in sentences. */
     public Map<Key, List<String>> losses() {
         return losses;
+    }
+
+    /** The links that alone keep something from being pruned. */
+    Set<String> neededLinks() {
+        return neededLinks;
     }
 
     void lose(Change change, List<String> sentences) {

@@ -50,6 +50,9 @@ final class SubjectSection implements Section {
 
     @Override
     public List<Item> read(Map<String, Item> files, Scope scope) {
+        if (files.isEmpty() && registry.isUnused()) {
+            return List.of();
+        }
         wanted = files;
         Set<String> names = load(scope);
         if (!wanted.isEmpty()) {
@@ -255,8 +258,17 @@ final class SubjectSection implements Section {
         }
     }
 
+    /** The copy knows what the files will refer to, and only the registry knows the subjects beyond the scope. */
+    private void checkDeletion(Item subject, Set<String> going) {
+        copy.delete(subject.name());
+        registry.referrers(subject).stream()
+                .filter(name -> !going.contains(name))
+                .forEach(name -> remarks.refuse(subject, name + " refers to it, and is not pruned"));
+    }
+
     /** A subject goes after those that refer to it. */
     private void delete(List<Change> changes, boolean dryRun) {
+        Set<String> going = changes.stream().map(change -> change.key().name()).collect(Collectors.toSet());
         List<Change> rest = new ArrayList<>(changes);
         while (!rest.isEmpty()) {
             Set<String> needed = rest.stream()
@@ -276,7 +288,7 @@ final class SubjectSection implements Section {
                 }
                 trying(
                         change.item(),
-                        dryRun ? () -> copy.delete(change.key().name()) : () -> registry.delete(change.item()));
+                        dryRun ? () -> checkDeletion(change.item(), going) : () -> registry.delete(change.item()));
             }
             rest.removeIf(
                     change -> free.isEmpty() || !needed.contains(change.key().name()));

@@ -1,9 +1,14 @@
 package io.ottla.server.cli.apply.cluster;
 
+import static io.ottla.clients.KafkaResults.result;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.mirror.link.admin.LinkAdmin;
+import io.ottla.mirror.link.admin.LinkSettings;
 import io.ottla.registry.state.Config;
+import io.ottla.registry.state.SubjectName;
 import io.ottla.schemas.Reference;
 import io.ottla.serdes.registry.RegistryConnection;
 import io.ottla.server.cli.apply.state.Item;
@@ -18,6 +23,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** The requests about subjects. The subject without a name has the registry's own settings. */
 record Subjects(Target target) {
@@ -26,6 +33,42 @@ record Subjects(Target target) {
                 .valueStream()
                 .map(JsonNode::asText)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Whether Ottla's registry is still without its topic. Any question would create that, and no link could mirror it then. */
+    boolean isUnused() {
+        try {
+            var _ = result(
+                    target.admin().describeTopics(List.of(LinkSettings.SCHEMAS)).allTopicNames());
+            return false;
+        } catch (UnknownTopicOrPartitionException absent) {
+            return new LinkAdmin(target.admin()).isOttla();
+        } catch (AuthorizationException hidden) {
+            return false;
+        }
+    }
+
+    /** The subjects that refer to a version of this one. A schema whose subjects are hidden stands with its id. */
+    Set<String> referrers(Item subject) {
+        String context = RegistryConnection.encode(
+                SubjectName.of(subject.name()).ofContext().qualified());
+        Set<String> names = new TreeSet<>();
+        for (Schema schema : subject.versions()) {
+            for (String id : texts(versions(subject.name()) + "/" + schema.version() + "/referencedby")) {
+                List<String> users = Target.unlessDenied(
+                                () -> texts("/schemas/ids/" + id + "/subjects?subject=" + context))
+                        .orElse(List.of());
+                names.addAll(users.isEmpty() ? List.of("the schema with the id " + id) : users);
+            }
+        }
+        return names;
+    }
+
+    private List<String> texts(String path) {
+        return target.find(path).stream()
+                .flatMap(JsonNode::valueStream)
+                .map(JsonNode::asText)
+                .toList();
     }
 
     /** Whether the caller may list a subject, which need not exist. */

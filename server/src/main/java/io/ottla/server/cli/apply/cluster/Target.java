@@ -6,10 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.serdes.registry.RegistryConnection;
 import io.ottla.serdes.registry.RegistryException;
 import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.options.ClientSecurity;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.JsonService;
 import io.ottla.server.cli.options.RegistryAddress;
 import io.ottla.server.cli.output.JsonOutput;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -77,6 +80,18 @@ public record Target(ClusterOptions options, RegistryAddress address, Admin admi
 
     private static int code(RuntimeException failure) {
         return failure.getCause() instanceof RegistryException refusal ? refusal.errorCode() : 0;
+    }
+
+    Map<String, String> clientSettings() {
+        Map<String, String> settings = new HashMap<>();
+        options.clientSettings(Map.of()).forEach((name, value) -> settings.put(name, value.toString()));
+        return settings;
+    }
+
+    boolean isCaller(String user) {
+        Map<String, String> settings = clientSettings();
+        return ClientSecurity.usesSasl(settings)
+                && ClientSecurity.user(settings).equals(Optional.of(user));
     }
 
     /** Refuses a caller who may not change users and ACLs. Those requests have no dry run. */

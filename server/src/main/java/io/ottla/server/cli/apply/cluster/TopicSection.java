@@ -7,7 +7,6 @@ import io.ottla.admin.group.ApplicationReset;
 import io.ottla.admin.topic.TopicPurpose;
 import io.ottla.limits.conventions.LetterTopic;
 import io.ottla.mirror.link.admin.LinkAdmin;
-import io.ottla.mirror.link.admin.MirrorTopic;
 import io.ottla.server.cli.apply.state.Change;
 import io.ottla.server.cli.apply.state.Change.Action;
 import io.ottla.server.cli.apply.state.Item;
@@ -40,7 +39,7 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** Topics. Those that Ottla, a link or a Streams application manages are read only if the files name them. */
+/** Topics. Those that Ottla or a Streams application manages are read only if the files name them. */
 record TopicSection(Admin admin, Remarks remarks) implements Section {
     private static final int READ_BATCH = 500;
     private static final int CHANGE_BATCH = 100;
@@ -107,12 +106,6 @@ record TopicSection(Admin admin, Remarks remarks) implements Section {
                 likely.forEach(names::remove);
                 remarks.warnings()
                         .add("left alone, as internal topics of Streams applications: " + String.join(", ", likely));
-            }
-            LinkAdmin links = new LinkAdmin(admin);
-            if (links.isOttla() && Visibility.ofCluster(admin)) {
-                links.mirrors(names).values().stream()
-                        .filter(MirrorTopic::isLinked)
-                        .forEach(mirror -> names.remove(mirror.name()));
             }
         }
         return names;

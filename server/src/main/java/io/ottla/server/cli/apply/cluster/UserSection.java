@@ -3,6 +3,7 @@ package io.ottla.server.cli.apply.cluster;
 import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.admin.access.Users;
+import io.ottla.mirror.link.admin.LinkAdmin;
 import io.ottla.server.cli.apply.state.Change;
 import io.ottla.server.cli.apply.state.Item;
 import io.ottla.server.cli.apply.state.Key;
@@ -10,19 +11,33 @@ import io.ottla.server.cli.apply.state.Kind;
 import io.ottla.server.cli.apply.state.Scope;
 import io.ottla.server.cli.apply.state.Value;
 import io.ottla.server.cli.options.ClientSecurity;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 
 /** Users with SCRAM credentials. No cluster tells a password, so a login compares it. */
-record UserSection(Target target, Remarks remarks) implements Section {
+final class UserSection implements Section {
+    private final Target target;
+    private final Remarks remarks;
+    private Set<String> named = Set.of();
+
+    UserSection(Target target, Remarks remarks) {
+        this.target = target;
+        this.remarks = remarks;
+    }
+
     @Override
     public List<Item> read(Map<String, Item> wanted, Scope scope) {
+        named = wanted.keySet();
         return Section.concurrently(
                 new Users(target.admin()).list(),
                 user -> Item.of(new Key.Named(Kind.USERS, user.name()), Map.of())
@@ -40,8 +55,7 @@ record UserSection(Target target, Remarks remarks) implements Section {
 
     /** Empty if the caller's listener does not take the user's mechanism. */
     private Optional<Boolean> logsIn(Users.User user, String password) {
-        Map<String, String> settings = new HashMap<>();
-        target.options().clientSettings(Map.of()).forEach((name, value) -> settings.put(name, value.toString()));
+        Map<String, String> settings = target.clientSettings();
         if (!ClientSecurity.usesSasl(settings) || user.mechanisms().isEmpty()) {
             return Optional.empty();
         }
@@ -92,6 +106,36 @@ record UserSection(Target target, Remarks remarks) implements Section {
         }
         if (dryRun) {
             target.requireAlter();
+            if (changes.getFirst().action() == Change.Action.DELETE) {
+                refuseLockout(changes.stream().map(Change::item).toList());
+            }
         }
+    }
+
+    /** The cluster keeps its last administrator, and the run needs its own login to the end. */
+    private void refuseLockout(List<Item> deleted) {
+        Set<String> staying = new HashSet<>(named);
+        new Users(target.admin()).list().forEach(user -> staying.add(user.name()));
+        deleted.forEach(user -> staying.remove(user.name()));
+        Set<String> administrators = superUsers();
+        for (Item user : deleted) {
+            if (target.isCaller(user.name())) {
+                remarks.refuse(user, "this command is logged in with it; name it in the files");
+            } else if (administrators.contains(user.name()) && Collections.disjoint(administrators, staying)) {
+                remarks.refuse(user, "it is the last administrator with a password; name it in the files");
+            }
+        }
+    }
+
+    /** None without ACLs, because the first user is then an administrator too, and no cluster tells which one that is. */
+    private Set<String> superUsers() {
+        String listed = target.hasAcls()
+                ? new LinkAdmin(target.admin()).brokerSettings().getOrDefault("super.users", "")
+                : "";
+        return Stream.of(listed.split(";", -1))
+                .map(String::strip)
+                .filter(principal -> principal.startsWith("User:"))
+                .map(principal -> principal.substring("User:".length()))
+                .collect(Collectors.toSet());
     }
 }

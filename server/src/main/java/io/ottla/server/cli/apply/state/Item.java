@@ -70,7 +70,8 @@ public record Item(
         return new Item(key, fields, settings, others, place);
     }
 
-    boolean isAbsent() {
+    /** Whether it equals a missing item. */
+    public boolean isAbsent() {
         return key.kind().existsByValues() && settings.isEmpty() && versions.isEmpty();
     }
 }

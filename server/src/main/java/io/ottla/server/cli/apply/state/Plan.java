@@ -13,24 +13,31 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The changes that give a cluster what the files describe, in the order of their execution.
  *
- * @param uncompared how many secrets of the files the cluster has without telling them
+ * @param renewals they set the secrets again that the cluster has without telling them, and are no differences
+ * @param uncompared how many passwords of the files could not be compared
  */
-public record Plan(List<Change> changes, long uncompared) {
+public record Plan(List<Change> changes, List<Change> renewals, long uncompared) {
     /** Compares both sides. An item that only the cluster has stays, unless {@code prune} covers it. */
     public static Plan of(Collection<Item> files, Collection<Item> cluster, Scope prune) {
         Map<Key, Item> present = new HashMap<>();
         cluster.stream().filter(item -> !item.isAbsent()).forEach(item -> present.put(item.key(), item));
         List<Change> changes = new ArrayList<>();
+        List<Change> renewals = new ArrayList<>();
         long uncompared = 0;
         for (Item wanted : sorted(files, Key.ORDER)) {
             Item found = present.remove(wanted.key());
             if (found != null) {
                 update(wanted, found, prune).ifPresent(changes::add);
-                uncompared += uncompared(wanted, found);
+                renewal(wanted, found).ifPresent(renewals::add);
+                if (wanted.fields().containsKey(Item.PASSWORD)
+                        && !found.fields().containsKey(Item.PASSWORD)) {
+                    uncompared++;
+                }
             } else if (!wanted.isAbsent()) {
                 changes.add(new Change(
                         Action.CREATE,
@@ -45,17 +52,20 @@ public record Plan(List<Change> changes, long uncompared) {
                 present.values(), Comparator.comparing(Key::kind).reversed().thenComparing(Key::name))) {
             changes.add(new Change(Action.DELETE, extra, List.of(), edits(extra.settings(), Map.of()), List.of()));
         }
-        return new Plan(List.copyOf(changes), uncompared);
+        return new Plan(List.copyOf(changes), List.copyOf(renewals), uncompared);
     }
 
-    /** The changes in runs of one kind. A run has only deletions, or none. */
+    /** The changes in runs of one kind. A run has only deletions, or none. The renewals come before the deletions. */
     public List<List<Change>> steps() {
-        return List.copyOf(changes.stream()
+        Collection<List<Change>> runs = changes.stream()
                 .collect(Collectors.groupingBy(
                         change -> List.of(change.key().kind(), change.action() == Action.DELETE),
                         LinkedHashMap::new,
                         Collectors.toList()))
-                .values());
+                .values();
+        return Stream.concat(runs.stream(), renewals.stream().map(List::of))
+                .sorted(Comparator.comparing(step -> step.getFirst().action() == Action.DELETE))
+                .toList();
     }
 
     private static List<Item> sorted(Collection<Item> items, Comparator<Key> order) {
@@ -95,11 +105,17 @@ public record Plan(List<Change> changes, long uncompared) {
         return edits;
     }
 
-    private static long uncompared(Item wanted, Item found) {
-        return (wanted.fields().containsKey(Item.PASSWORD) && !found.fields().containsKey(Item.PASSWORD) ? 1 : 0)
-                + found.settings().entrySet().stream()
-                        .filter(one -> one.getValue().text() == null
-                                && wanted.settings().containsKey(one.getKey()))
-                        .count();
+    private static Optional<Change> renewal(Item wanted, Item found) {
+        List<Edit> hidden = found.settings().entrySet().stream()
+                .filter(one -> one.getValue().text() == null)
+                .map(one -> new Edit(
+                        one.getKey(),
+                        Optional.of(one.getValue()),
+                        Optional.ofNullable(wanted.settings().get(one.getKey()))))
+                .filter(edit -> edit.after().isPresent())
+                .toList();
+        return hidden.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Change(Action.UPDATE, wanted, List.of(), hidden, List.of()));
     }
 }
