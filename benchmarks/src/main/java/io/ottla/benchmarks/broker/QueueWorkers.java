@@ -33,12 +33,15 @@ final class QueueWorkers implements AutoCloseable {
     private volatile boolean closed;
 
     /** Starts them in a group that has the topic's name, and waits until each has partitions. */
-    QueueWorkers(Clients clients, String topic) throws Exception {
+    QueueWorkers(Clients clients, String topic, boolean ordered) throws Exception {
         try (Admin admin = clients.admin()) {
             AlterConfigOp earliest =
                     new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
-            admin.incrementalAlterConfigs(
-                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, topic), List.of(earliest)))
+            AlterConfigOp order =
+                    new AlterConfigOp(new ConfigEntry("ottla.share.order", "key"), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(Map.of(
+                            new ConfigResource(ConfigResource.Type.GROUP, topic),
+                            ordered ? List.of(earliest, order) : List.of(earliest)))
                     .all()
                     .get();
             IntStream.range(0, WORKERS).forEach(worker -> running.add(threads.submit(() -> work(clients, topic))));

@@ -8,8 +8,10 @@ import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
 import io.ottla.benchmarks.rig.WarmUp;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,6 +26,7 @@ import org.apache.kafka.common.TopicPartition;
 public final class Queues {
     private static final byte[] VALUE = new byte[1024];
     private static final int SAMPLES = 5;
+    private static final int KEYS = 10_000;
 
     private record Drain(long records, double ms, CpuTimes used) {}
 
@@ -38,17 +41,20 @@ public final class Queues {
     }
 
     public static void measure(Run run) throws Exception {
-        for (String workload : run.workloads("one-partition", "twelve-partitions", "kill")) {
+        for (String workload : run.workloads("one-partition", "twelve-partitions", "kill", "keyed", "ordered")) {
             boolean kills = workload.equals("kill");
             for (int round = 1; round <= run.rounds(kills ? 3 : 1); round++) {
                 for (String product : run.brokers(round)) {
+                    if (workload.equals("ordered") && product.equals("kafka")) {
+                        continue;
+                    }
                     try (Cluster cluster = run.cluster(product, kills ? 3 : 1, Cluster.SAMPLING)
                             .start()) {
                         Queues queues = new Queues(run, cluster, run.recorder(product, workload));
                         if (kills) {
                             queues.killLeader();
                         } else {
-                            queues.drain(workload.equals("one-partition") ? 1 : 12);
+                            queues.drain(workload);
                         }
                     }
                 }
@@ -56,17 +62,19 @@ public final class Queues {
         }
     }
 
-    private void drain(int partitions) throws Exception {
+    private void drain(String workload) throws Exception {
+        int partitions = workload.equals("one-partition") ? 1 : 12;
+        boolean keyed = !workload.contains("partition");
         String topic = cluster.clients().create(Clients.topic("jobs", partitions, 1));
         List<TopicPartition> all = IntStream.range(0, partitions)
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();
         int backlog = run.size(600_000, 6_000);
-        try (QueueWorkers workers = new QueueWorkers(cluster.clients(), topic);
+        try (QueueWorkers workers = new QueueWorkers(cluster.clients(), topic, workload.equals("ordered"));
                 Admin admin = cluster.clients().admin();
                 KafkaProducer<byte[], byte[]> producer =
                         cluster.clients().producer("linger.ms=5", "batch.size=65536")) {
-            Callable<Drain> drain = () -> fillAndDrain(workers, producer, admin, all, backlog);
+            Callable<Drain> drain = () -> fillAndDrain(workers, producer, admin, all, backlog, keyed);
             WarmUp.run(run, recorder, () -> WarmUp.Cost.of(drain.call().used()));
             for (int sample = 0; sample < run.size(SAMPLES, 1); sample++) {
                 Drain done = drain.call();
@@ -86,13 +94,17 @@ public final class Queues {
             KafkaProducer<byte[], byte[]> producer,
             Admin admin,
             List<TopicPartition> partitions,
-            int backlog)
+            int backlog,
+            boolean keyed)
             throws Exception {
         workers.pause();
         long target = workers.delivered() + backlog;
+        Random random = new Random(1);
         for (int record = 0; record < backlog; record++) {
-            TopicPartition partition = partitions.get(record % partitions.size());
-            producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), null, VALUE));
+            int number = keyed ? random.nextInt(KEYS) : record;
+            TopicPartition partition = partitions.get(number % partitions.size());
+            byte[] key = keyed ? ("customer-" + number).getBytes(StandardCharsets.UTF_8) : null;
+            producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), key, VALUE));
         }
         producer.flush();
         Drain drain = drainUntil(workers, target);
@@ -127,7 +139,7 @@ public final class Queues {
         String topic = cluster.clients()
                 .create(new NewTopic("jobs", Map.of(0, List.of(victim, victim % 3 + 1, controller)))
                         .configs(Map.of("min.insync.replicas", "2")));
-        try (QueueWorkers workers = new QueueWorkers(cluster.clients(), topic);
+        try (QueueWorkers workers = new QueueWorkers(cluster.clients(), topic, false);
                 NumberedWriter writer = new NumberedWriter(cluster.clients(), topic)) {
             Thread.sleep(run.sample(10).toMillis());
             TimeLimit.await("deliveries", () -> workers.delivered() > 0);
