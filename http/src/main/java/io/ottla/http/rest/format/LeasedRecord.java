@@ -7,6 +7,7 @@ public final class LeasedRecord extends ConsumerRecord<byte[], byte[]> {
     private final ConsumerRecord<byte[], byte[]> plain;
     private final String receipt;
     private final int leaseMs;
+    private final long leaseEndsAtMs;
 
     /** The record with its lease. */
     public LeasedRecord(ConsumerRecord<byte[], byte[]> record, String receipt, int leaseMs) {
@@ -26,6 +27,7 @@ public final class LeasedRecord extends ConsumerRecord<byte[], byte[]> {
         this.plain = record;
         this.receipt = receipt;
         this.leaseMs = leaseMs;
+        this.leaseEndsAtMs = System.currentTimeMillis() + leaseMs;
     }
 
     /** The record without its lease. */
@@ -36,6 +38,11 @@ public final class LeasedRecord extends ConsumerRecord<byte[], byte[]> {
     /** What acknowledges the record. */
     public String receipt() {
         return receipt;
+    }
+
+    /** When the lease ends unless it is renewed, by this node's wall clock. A streamed record may wait in buffers. */
+    public long leaseEndsAtMs() {
+        return leaseEndsAtMs;
     }
 
     /** How long the lease lasts unless it is renewed. */

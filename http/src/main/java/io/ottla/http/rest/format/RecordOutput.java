@@ -144,7 +144,10 @@ public final class RecordOutput {
             json.raw(",\"receipt\":")
                     .string(leased.receipt())
                     .raw(",\"lease_ms\":")
-                    .number(leased.leaseMs());
+                    .number(leased.leaseMs())
+                    .raw(",\"lease_ends_at\":\"")
+                    .raw(timeText(leased.leaseEndsAtMs()))
+                    .raw("\"");
         }
         json.raw("}");
     }
