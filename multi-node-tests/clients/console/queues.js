@@ -25,5 +25,13 @@ module.exports = async function watchQueue(tab) {
     await tab.page.locator('.figures div', { hasText: /^Held[1-9]/ }).waitFor({ timeout: 10_000 });
   });
   await tab.page.locator('.figures div', { hasText: /^Dropped0/ }).waitFor();
+  await callNode.post(`${group}/receipts/${await lease()}/reject?reason=too+large`, {});
+  await tab.page.locator('.figures div', { hasText: /^Dead letters1 open/ }).waitFor();
   await capture(tab, 'queue');
+
+  await tab.ask('Dead letters');
+  await tab.submit('Dry run', { text: 'too large' });
+  await capture(tab, 'redrive');
+  await tab.submit('Apply');
+  await tab.page.locator('.figures div', { hasText: /^Dead letters0 open/ }).waitFor();
 };

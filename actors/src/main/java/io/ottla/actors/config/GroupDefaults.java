@@ -11,6 +11,7 @@ public final class GroupDefaults {
             "errors.deadletterqueue.copy.record.enable",
             "errors.deadletterqueue.topic.name",
             "ottla.share.backoff.max.ms",
+            GroupSettings.ORDER,
             "share.renew.acknowledge.enable");
 
     /** The assignor of a streams group is the first of those the broker offers. */

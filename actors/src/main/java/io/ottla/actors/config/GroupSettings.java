@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 
 /** The settings of a group (KIP-1043). The broker's {@code group.*} settings provide their defaults and bounds. */
 public final class GroupSettings {
+    /** Says whether a queue keeps the order of keys. */
+    public static final String ORDER = "ottla.share.order";
+
     /**
      * How far a group may move a value.
      *

@@ -37,6 +37,7 @@ public final class ConsoleApi implements AutoCloseable {
                         new RecordEndpoints(backend).all(),
                         new GroupViews(backend).all(),
                         new OffsetResets(backend).all(),
+                        new Redrives(backend).all(),
                         new GroupDeletions(backend).all(),
                         new RecordDeletions(backend).all())
                 .flatMap(List::stream)

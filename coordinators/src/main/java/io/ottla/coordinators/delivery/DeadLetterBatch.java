@@ -5,10 +5,10 @@ import io.ottla.coordinators.delivery.state.LetterForm;
 import io.ottla.coordinators.delivery.state.LetterRules;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.Standing;
+import io.ottla.limits.conventions.Letter;
 import io.ottla.limits.records.BatchRecords;
 import io.ottla.limits.records.OversizedRecord;
 import io.ottla.storage.LogView;
-import io.ottla.storage.ReadResult;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -40,26 +41,40 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
     private static final int MAX_LETTERS = 1_000;
     private static final int MAX_BYTES = 256 * 1024;
 
-    private static final String HEADER = "__dlq.errors.";
-
     /** Where the records have failed. */
-    record Origin(String group, TopicPartition partition, DeliveryRules rules, LetterRules.Target target) {}
+    record Origin(
+            String group, TopicPartition partition, Uuid topicId, DeliveryRules rules, LetterRules.Target target) {}
 
     /**
      * The letters of the first failed records; it waits for the disk. A record that the log has lost gets a letter without its content.
      *
+     * @param redriven the earlier letter of the first record, if it was redriven and the log has lost it
      * @param maxBatchBytes the dead-letter topic's limit; the first letter is written whatever its size
      * @return empty if the log has changed meanwhile
      */
     static Optional<DeadLetterBatch> of(
-            Origin origin, List<Run> failed, LogView log, LetterForm form, int maxBatchBytes, long wallMs) {
+            Origin origin,
+            List<Run> failed,
+            LogView log,
+            Optional<Letter> redriven,
+            LetterForm form,
+            int maxBatchBytes,
+            long wallMs) {
         long first = failed.get(0).first();
         long last = Long.MAX_VALUE;
         RecordBatch source = null;
-        if (origin.target().copiesRecords() && first < log.logStartOffset()) {
-            last = log.logStartOffset() - 1;
+        if (redriven.isPresent()) {
+            source = LetterCopies.jobs(List.of(redriven.get())).firstBatch();
+            last = first;
+        } else if (origin.target().copiesRecords() && first < log.logStartOffset()) {
+            last = failed.stream()
+                            .filter(run -> run.standing().letter() != 0)
+                            .mapToLong(Run::first)
+                            .reduce(log.logStartOffset(), Math::min)
+                    - 1;
         } else if (origin.target().copiesRecords() && first < log.logEndOffset()) {
-            Optional<MemoryRecords> read = read(log, first);
+            Optional<MemoryRecords> read =
+                    LetterLog.copy(log.read(first, 1, log.logEndOffset(), true).orThrow());
             if (read.isEmpty()) {
                 return Optional.empty();
             }
@@ -82,21 +97,6 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
                 }
             }
             return Optional.of(new DeadLetterBatch(letters.build(), writer.covered));
-        }
-    }
-
-    private static Optional<MemoryRecords> read(LogView log, long offset) {
-        if (!(log.read(offset, 1, log.logEndOffset(), true).orThrow() instanceof ReadResult.Read read)) {
-            return Optional.empty();
-        }
-        try {
-            ByteBuffer bytes = ByteBuffer.allocate(read.slice().length());
-            read.slice().copyTo(bytes);
-            return read.slice().isOutdated()
-                    ? Optional.empty()
-                    : Optional.of(MemoryRecords.readableRecords(bytes.flip()));
-        } finally {
-            read.slice().release();
         }
     }
 
@@ -168,7 +168,7 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
             List<Header> headers = new ArrayList<>(
                     record == null ? List.of() : List.of(record.headers().toArray()));
             // A producer must not choose the topic to which its letter is sent back.
-            headers.removeIf(header -> header.key().startsWith(HEADER));
+            headers.removeIf(header -> header.key().startsWith(Letter.HEADER));
             headers.add(header("topic", origin.partition().topic()));
             headers.add(header("partition", origin.partition().partition()));
             headers.add(header("offset", offset));
@@ -180,6 +180,7 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
                     bare || record instanceof OversizedRecord
                             ? cause + " The record is too large to be copied."
                             : cause));
+            headers.add(header("topic.id", origin.topicId()));
             if (origin.target().hasReasons() && !standing.reason().isEmpty()) {
                 headers.add(header("reason", standing.reason()));
             }
@@ -188,7 +189,7 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
             return new SimpleRecord(
                     wallMs,
                     key == null && form.keyed()
-                            ? StandardCharsets.UTF_8.encode(origin.group() + ":" + origin.partition() + "-" + offset)
+                            ? ByteBuffer.wrap(Letter.keyInPlaceOfNone(origin.group(), origin.partition(), offset))
                             : key,
                     // Compaction would take a letter without a value for a tombstone.
                     value == null && form.keyed() ? ByteBuffer.allocate(0) : value,
@@ -196,7 +197,7 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
         }
 
         private static Header header(String name, Object value) {
-            return new RecordHeader(HEADER + name, value.toString().getBytes(StandardCharsets.UTF_8));
+            return new RecordHeader(Letter.HEADER + name, value.toString().getBytes(StandardCharsets.UTF_8));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.ottla.coordinators.delivery.state.LetterRules;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.SharePartition;
 import io.ottla.coordinators.delivery.state.Stall;
+import io.ottla.limits.conventions.Letter;
 import io.ottla.limits.conventions.LetterTopic;
 import io.ottla.limits.retry.Backoff;
 import io.ottla.storage.LogView;
@@ -22,6 +23,7 @@ final class DeadLetterSender {
     private final SharePartitionHandle handle;
     private final SharePartition partition;
     private final DeliveryContext context;
+    private final LetterCopies copies;
     private LetterForm form = LetterForm.FIRST;
     private boolean sending;
     private long pauseMs;
@@ -32,7 +34,9 @@ final class DeadLetterSender {
     /** Why the controller has not made the topic ready. Any thread writes it. */
     private volatile String refusal = "";
 
-    DeadLetterSender(SharePartitionHandle handle, SharePartition partition, DeliveryContext context) {
+    DeadLetterSender(
+            SharePartitionHandle handle, SharePartition partition, DeliveryContext context, LetterCopies copies) {
+        this.copies = copies;
         this.handle = handle;
         this.partition = partition;
         this.context = context;
@@ -50,6 +54,7 @@ final class DeadLetterSender {
                 : rules.letters().target(handle.id.group(), handle.replica.id().topic());
         if (target.isEmpty()) {
             partition.buried(failed, partition.loads(), nowMs);
+            copies.forget();
             stall = Optional.empty();
             return;
         }
@@ -71,12 +76,21 @@ final class DeadLetterSender {
     private void send(List<Run> failed, LogView log, DeliveryRules rules, LetterRules.Target target, long nowMs) {
         String topic = target.topic();
         refusal = "";
+        long first = failed.getFirst().first();
+        boolean redriven = target.copiesRecords()
+                && first < log.logStartOffset()
+                && partition.letterOf(first).isPresent();
+        Optional<Letter> earlier = redriven ? copies.of(first) : Optional.empty();
+        if (redriven && earlier.isEmpty()) {
+            return;
+        }
         DeadLetterBatch.Origin origin = new DeadLetterBatch.Origin(
-                handle.id.group(), handle.replica.id().topicPartition(), rules, target);
+                handle.id.group(), handle.replica.id().topicPartition(), handle.id.topicId(), rules, target);
         Optional<DeadLetterBatch> batch = DeadLetterBatch.of(
                 origin,
                 failed,
                 log,
+                earlier,
                 form,
                 context.deadLetters().maxBatchBytes(topic),
                 context.clock().millis());
@@ -135,6 +149,6 @@ final class DeadLetterSender {
     }
 
     Optional<Stall> stall() {
-        return stall;
+        return stall.or(copies::stall);
     }
 }

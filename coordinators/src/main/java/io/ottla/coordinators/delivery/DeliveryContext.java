@@ -22,6 +22,7 @@ record DeliveryContext(
         OutboundContext node,
         ShareStates states,
         DeadLetterQueues deadLetters,
+        LetterLog letterLog,
         ShareCounters counters,
         NamedCounters groupCounters,
         Clock clock) {
@@ -68,7 +69,8 @@ record DeliveryContext(
                 letters(broker, own, allowed),
                 backoffMs.orElse(0),
                 backoffMs.orElse(Math.min(HTTP_BACKOFF_MS, maxBackoffMs)),
-                maxBackoffMs);
+                maxBackoffMs,
+                GroupSettings.getString(GroupSettings.ORDER, own, broker).equals("key"));
     }
 
     private static LetterRules letters(BrokerSettings broker, Map<String, String> own, int allowed) {

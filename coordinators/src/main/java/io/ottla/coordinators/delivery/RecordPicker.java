@@ -5,12 +5,13 @@ import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.Demand;
 import io.ottla.coordinators.delivery.state.Selection;
 import io.ottla.coordinators.delivery.state.SharePartition;
+import io.ottla.coordinators.delivery.state.Stall;
 import io.ottla.coordinators.share.state.SharePartitionId;
+import io.ottla.limits.conventions.Letter;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.LogView;
 import io.ottla.storage.ReadResult;
-import io.ottla.storage.SlicedBatch;
-import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.segment.OffsetAndTimestamp;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +33,9 @@ final class RecordPicker {
     private final SharePartition partition;
     private final ShareCounters counters;
     private final Runnable wake;
+    private final LetterCopies copies;
+    private final LetterCopies copiesForKeys;
+    private final KeyReader keys;
     private @Nullable CompletionStage<?> awaitedLoad;
 
     /** What came of an attempt. */
@@ -46,12 +50,20 @@ final class RecordPicker {
 
     /** {@code wake} is called, on any thread, when records may have arrived from tiered storage. */
     RecordPicker(
-            SharePartitionId id, TopicPartition name, SharePartition partition, ShareCounters counters, Runnable wake) {
+            SharePartitionId id,
+            TopicPartition name,
+            SharePartition partition,
+            ShareCounters counters,
+            Supplier<LetterCopies> letters,
+            Runnable wake) {
         this.wake = wake;
         this.id = id;
         this.name = name;
         this.partition = partition;
         this.counters = counters;
+        this.copies = letters.get();
+        this.copiesForKeys = letters.get();
+        this.keys = new KeyReader(name, partition, copiesForKeys, this::await);
     }
 
     /** Where a group without a start offset begins. The stage completes later only if tiered storage is searched. */
@@ -78,15 +90,45 @@ final class RecordPicker {
         return rules.committedOnly() ? log.lastStableOffset() : log.highWatermark();
     }
 
-    /** Whether a fetch waits for records from tiered storage. */
+    /** Whether a fetch waits for records from tiered storage, or from their dead letters. */
     boolean isLoading() {
-        return awaitedLoad != null && !awaitedLoad.toCompletableFuture().isDone();
+        return (awaitedLoad != null && !awaitedLoad.toCompletableFuture().isDone()) || copies.isLoading();
+    }
+
+    Optional<Stall> stall() {
+        return copies.stall().or(copiesForKeys::stall);
+    }
+
+    /** Reads more keys if the group is ordered, and returns whether another call may bring more. */
+    boolean readKeys(LogView log, DeliveryRules rules) {
+        partition.logStartsAt(log.logStartOffset(), Uptime.ms());
+        return keys.step(log, rules, readableEnd(log, rules));
     }
 
     Result fill(ShareFetch fetch, FetchBudget budget, LogView log, DeliveryRules rules) {
+        boolean moreKeys;
+        try {
+            moreKeys = readKeys(log, rules);
+        } catch (StorageException ahead) {
+            if (partition.select(budget.demand(), readableEnd(log, rules)).isEmpty()) {
+                throw ahead;
+            }
+            moreKeys = false;
+        }
+        Result result = pick(fetch, budget, log, rules);
+        return moreKeys && result != Result.AGAIN && !fetch.hasResultOf(id) ? Result.AGAIN : result;
+    }
+
+    private Result pick(ShareFetch fetch, FetchBudget budget, LogView log, DeliveryRules rules) {
         long end = readableEnd(log, rules);
-        partition.logStartsAt(log.logStartOffset(), Uptime.ms());
         Optional<Selection> found = partition.select(budget.demand(), end);
+        if (found.isEmpty() || found.get().nextOffset() >= log.logStartOffset()) {
+            copies.forget();
+        } else if (copies.of(found.get().nextOffset()).isPresent()) {
+            return deliverRedriven(fetch, budget, found.get(), log.logStartOffset());
+        } else {
+            found = partition.select(budget.demand(), log.logStartOffset(), end);
+        }
         if (found.isEmpty()) {
             return budget.demand().maxRecords() > 0 && !budget.demand().busy() ? Result.EXHAUSTED : Result.DONE;
         }
@@ -107,10 +149,7 @@ final class RecordPicker {
         }
         Pick pick = new Pick(selection, read.slice());
         try {
-            Optional<List<AbortedTransaction>> aborted =
-                    rules.committedOnly() && !read.slice().isEmpty()
-                            ? log.abortedTransactions(selection.nextOffset(), read.slice(), end)
-                            : Optional.of(List.of());
+            Optional<AbortedBatches> aborted = AbortedBatches.of(log, rules, selection.nextOffset(), read.slice(), end);
             if (aborted.isEmpty() || !pick.scan(aborted.get(), budget.demand())) {
                 return Result.AGAIN;
             }
@@ -125,11 +164,31 @@ final class RecordPicker {
             selection.accompany();
         }
         ReadResult result = log.read(selection.nextOffset(), budget.maxBytes(), end, budget.first());
+        await(result);
+        return result;
+    }
+
+    private void await(ReadResult result) {
         if (result instanceof ReadResult.Loading loading && !loading.ended().equals(awaitedLoad)) {
             awaitedLoad = loading.ended();
             awaitedLoad.thenRun(wake);
         }
-        return result;
+    }
+
+    /** The log has lost these records, so their dead letters stand in. */
+    private Result deliverRedriven(ShareFetch fetch, FetchBudget budget, Selection selection, long logStart) {
+        if (!budget.first()) {
+            selection.accompany();
+        }
+        List<Letter> letters = selection
+                .offerRedriven(logStart, offset -> copies.loaded(offset).isPresent())
+                .stream()
+                .map(offset -> copies.loaded(offset).orElseThrow())
+                .toList();
+        if (letters.isEmpty()) {
+            return partition.skip(selection, Uptime.ms()) ? Result.AGAIN : Result.DONE;
+        }
+        return take(fetch, budget, selection, () -> null, LetterCopies.jobs(letters));
     }
 
     private Result deliver(ShareFetch fetch, FetchBudget budget, Pick pick) {
@@ -143,13 +202,22 @@ final class RecordPicker {
         pick.trim();
         MemoryRecords cut =
                 budget.cut() ? CutBatches.of(name, pick.slice, selection).orElse(null) : null;
+        return take(fetch, budget, selection, () -> cut == null ? pick.handOver() : null, cut);
+    }
+
+    private Result take(
+            ShareFetch fetch,
+            FetchBudget budget,
+            Selection selection,
+            Supplier<@Nullable LogSlice> batches,
+            @Nullable MemoryRecords cut) {
         boolean taken = fetch.take(
                 budget,
                 selection.isSuspect(),
                 () -> new Delivered(
                         id,
                         Errors.NONE,
-                        cut == null ? pick.handOver() : null,
+                        batches.get(),
                         cut,
                         partition.acquire(selection, Uptime.ms()),
                         selection.isSuspect()));
@@ -175,9 +243,9 @@ final class RecordPicker {
          * Offers the batches to the selection. Returns false if the log was cut meanwhile. For leases it skips the markers that follow,
          * which would count as waiting jobs until the next fetch.
          */
-        boolean scan(List<AbortedTransaction> aborted, Demand demand) {
+        boolean scan(AbortedBatches aborted, Demand demand) {
             slice.visitBatches(batch -> {
-                boolean deliverable = !isAborted(batch, aborted) && !(batch.control() && demand.forLeases());
+                boolean deliverable = !aborted.has(batch) && !(batch.control() && demand.forLeases());
                 if (selection.isFull() && (deliverable || !selection.endsBefore(batch.baseOffset()))) {
                     return false;
                 }
@@ -192,16 +260,6 @@ final class RecordPicker {
                 return !selection.isFull() || demand.forLeases();
             });
             return !slice.isOutdated();
-        }
-
-        /** A marker is no part of its transaction: a Kafka member acquires it like a record, and acknowledges it as a gap. */
-        private static boolean isAborted(SlicedBatch batch, List<AbortedTransaction> aborted) {
-            return batch.transactional()
-                    && !batch.control()
-                    && aborted.stream()
-                            .anyMatch(transaction -> transaction.producerId() == batch.producerId()
-                                    && transaction.firstOffset() <= batch.lastOffset()
-                                    && batch.baseOffset() <= transaction.lastOffset());
         }
 
         /** Cuts the slice to the selected batches, and loads them so that sending them blocks no event loop. */

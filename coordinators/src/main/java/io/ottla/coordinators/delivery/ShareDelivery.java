@@ -15,6 +15,8 @@ import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.ShareStates;
 import io.ottla.coordinators.share.state.SharePartitionId;
+import io.ottla.limits.conventions.KeyWaits;
+import io.ottla.limits.conventions.LetterCall;
 import io.ottla.limits.fairness.Shares;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -31,10 +35,13 @@ public final class ShareDelivery implements WarningSource {
     /** No member has this id. */
     private static final String NO_MEMBER = "";
 
+    private static final long KEYS_TIMEOUT_MS = 2_000;
+
     final SharePartitions partitions;
     private final DeliveryContext context;
     private final RemoteShares remote;
     private final QueueDescriptions descriptions;
+    private final LetterDepths depths;
     private final PartitionRegistry replicas;
     private final Map<Key, ShareSession> sessions = new ConcurrentHashMap<>();
     private final NamedCounters topicCounters = new NamedCounters();
@@ -50,12 +57,15 @@ public final class ShareDelivery implements WarningSource {
                 node.node(),
                 states,
                 new DeadLetterQueues(node, remote),
+                new LetterLog(node, remote),
                 new ShareCounters(),
                 new NamedCounters(),
                 node.clock().forStamps());
         this.partitions = new SharePartitions(context);
         this.descriptions = new QueueDescriptions(
                 node, states, partitions, group -> context.rules(group).get());
+        this.depths = new LetterDepths(
+                node.node(), context.letterLog(), group -> context.rules(group).get());
     }
 
     /** A new session of a member, in the place of its earlier one; empty if the principal has its share of {@code group.share.max.share.sessions}. */
@@ -104,30 +114,100 @@ public final class ShareDelivery implements WarningSource {
             String member,
             List<LeaseCall> calls,
             Reply<Leased> reply) {
+        ask(
+                principal,
+                id,
+                replica,
+                done -> new SharePartitionActor.Lease(member, calls, done),
+                new Leased(Errors.NOT_LEADER_OR_FOLLOWER, List.of()),
+                reply);
+    }
+
+    /** The answers to calls on dead letters. They hold only without an error. */
+    public record Redriven(Errors error, List<LetterCall.Answer> answers) {}
+
+    /** Decides calls on the dead letters of a replica that leads. The answer comes when they are stored. */
+    public void redrive(
+            String principal,
+            SharePartitionId id,
+            PartitionHandle replica,
+            List<LetterCall> calls,
+            Reply<Redriven> reply) {
+        ask(
+                principal,
+                id,
+                replica,
+                done -> new SharePartitionActor.Redrive(calls, done),
+                new Redriven(Errors.NOT_LEADER_OR_FOLLOWER, List.of()),
+                reply);
+    }
+
+    /** Holds a share partition, without a session, until it has answered a message. */
+    private <T> void ask(
+            String principal,
+            SharePartitionId id,
+            PartitionHandle replica,
+            Function<Reply<T>, SharePartitionActor.Command> message,
+            T refusal,
+            Reply<T> reply) {
         partitions
                 .take(id, replica, principal)
                 .ifPresentOrElse(
-                        handle -> handle.tell(new SharePartitionActor.Lease(member, calls, leased -> {
+                        handle -> handle.tell(message.apply(answer -> {
                             handle.leave(NO_MEMBER);
-                            reply.complete(leased);
+                            reply.complete(answer);
                         })),
-                        () -> reply.complete(new Leased(Errors.NOT_LEADER_OR_FOLLOWER, List.of())));
+                        () -> reply.complete(refusal));
     }
 
     /**
      * Has the leader count a share partition's records. Empty if it cannot, and before the group has begun there.
      *
      * @param added whether it has no state yet, and will begin at its first record
+     * @param withKeys whether an ordered share partition is to say what waits for keys; it starts for that
      */
-    public CompletionStage<Optional<QueueFigures>> figures(SharePartitionId id, boolean added) {
-        return otherLeader(id).map(leader -> remote.figures(leader, id, added)).orElseGet(() -> figuresHere(id, added));
+    public CompletionStage<Optional<QueueFigures>> figures(SharePartitionId id, boolean added, boolean withKeys) {
+        return otherLeader(id)
+                .map(leader -> remote.figures(leader, id, added, withKeys))
+                .orElseGet(() -> figuresHere(id, added, withKeys));
     }
 
     /** Like {@link #figures}, but asks no other node. Empty unless this node leads the partition. */
-    public CompletionStage<Optional<QueueFigures>> figuresHere(SharePartitionId id, boolean added) {
+    public CompletionStage<Optional<QueueFigures>> figuresHere(SharePartitionId id, boolean added, boolean withKeys) {
         return replicaOf(id)
-                .map(replica -> descriptions.of(id, replica, added))
+                .map(replica -> descriptions
+                        .of(id, replica, added)
+                        .thenCompose(found -> withKeys
+                                        && found.isPresent()
+                                        && found.get().keyWaits().isEmpty()
+                                ? addKeys(id, replica, found.get()).thenApply(Optional::of)
+                                : CompletableFuture.completedFuture(found)))
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    }
+
+    private CompletionStage<QueueFigures> addKeys(SharePartitionId id, PartitionHandle replica, QueueFigures figures) {
+        if (figures.waiting() == 0) {
+            return CompletableFuture.completedFuture(figures.ordered(KeyWaits.NONE, 0));
+        }
+        CompletableFuture<QueueFigures> described = new CompletableFuture<>();
+        ask(
+                SharePartitions.NODE,
+                id,
+                replica,
+                done -> new SharePartitionActor.DescribeKeys(figures, done),
+                figures,
+                described::complete);
+        return described.completeOnTimeout(figures, KEYS_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** The partitions with dead letters. */
+    public LetterLog letterLog() {
+        return context.letterLog();
+    }
+
+    /** How many dead letters the queues have. */
+    public LetterDepths letterDepths() {
+        return depths;
     }
 
     private void remindLeader(SharePartitionId id) {

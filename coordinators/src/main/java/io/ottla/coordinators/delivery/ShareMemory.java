@@ -14,6 +14,9 @@ final class ShareMemory {
     /** A partition of a session, with its part of a waiting fetch. */
     static final int ENTRY_BYTES = 400;
 
+    /** The keys of one step ahead. */
+    private static final int LOOK_AHEAD_BYTES = 1 << 20;
+
     private final Tally tally = HeapAccount.OF_PROCESS.tally();
 
     /** Whether the principal may take this much more. A refusal is counted. */
@@ -23,6 +26,11 @@ final class ShareMemory {
             LimitRefusals.SHARE_MEMORY.add();
         }
         return admitted;
+    }
+
+    /** Whether the principal's partitions may look further ahead. */
+    boolean hasRoom(String principal) {
+        return tally.account().hasRoom(LOOK_AHEAD_BYTES) || tally.account().admits(holder(principal), LOOK_AHEAD_BYTES);
     }
 
     /** The principal holds this much more; less if it is negative. */

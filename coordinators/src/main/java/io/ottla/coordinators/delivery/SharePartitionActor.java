@@ -18,6 +18,7 @@ import io.ottla.coordinators.delivery.state.DeliveryTally;
 import io.ottla.coordinators.delivery.state.Emptiness;
 import io.ottla.coordinators.delivery.state.LeaseAnswer;
 import io.ottla.coordinators.delivery.state.LeaseCall;
+import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.delivery.state.Receipt;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.SharePartition;
@@ -25,6 +26,8 @@ import io.ottla.coordinators.delivery.state.Stall;
 import io.ottla.coordinators.delivery.state.StateCall;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
+import io.ottla.limits.conventions.LetterCall;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.epoch.EpochStart;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
@@ -46,12 +50,16 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
     /** An idle share partition writes nothing, so it asks whether the group was reset while a silent member kept its session. */
     private static final long CONFIRM_EVERY_MS = 15_000;
 
+    /** A description reads at most so many slices for their keys. */
+    private static final int DESCRIBED_SLICES = 16;
+
     private final TimerScheduler<Command> timers;
     private final SharePartitionHandle handle;
     private final SharePartitions registry;
     private final DeliveryContext shared;
     private final Supplier<DeliveryRules> rules;
     private final SharePartition partition;
+    private final RecordPicker picker;
     private final WaitingFetches fetches;
     private final DeadLetterSender letters;
     private final AtomicBoolean wantsRecords = new AtomicBoolean();
@@ -61,6 +69,7 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
     private long answeredAtMs = startedMs;
     private long sessionsLeft;
     private long resetOffset;
+    private long keyBytes;
 
     private SharePartitionActor(
             ActorContext<Command> context,
@@ -75,15 +84,12 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         this.shared = shared;
         this.rules = shared.rules(handle.id.group());
         this.partition = new SharePartition(handle.id, handle.leaderEpoch, new Surroundings(), startedMs);
-        this.fetches = new WaitingFetches(
-                handle,
-                new RecordPicker(
-                        handle.id,
-                        handle.replica.id().topicPartition(),
-                        partition,
-                        shared.counters(),
-                        () -> handle.tell(Prompt.LOOK)));
-        this.letters = new DeadLetterSender(handle, partition, shared);
+        Runnable wake = () -> handle.tell(Prompt.LOOK);
+        Supplier<LetterCopies> copies = () -> new LetterCopies(handle, partition, shared.letterLog(), wake);
+        this.picker = new RecordPicker(
+                handle.id, handle.replica.id().topicPartition(), partition, shared.counters(), copies, wake);
+        this.fetches = new WaitingFetches(handle, picker);
+        this.letters = new DeadLetterSender(handle, partition, shared, copies.get());
         ActorRef<Command> self = context.getSelf();
         this.listener = () -> {
             if (wantsRecords.compareAndSet(true, false) || handle.view() == null) {
@@ -107,6 +113,11 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
     record Acknowledge(String member, List<Acknowledgement> verdicts, Reply<Receipt> reply) implements Command {}
 
     record Lease(String member, List<LeaseCall> calls, Reply<ShareDelivery.Leased> reply) implements Command {}
+
+    record Redrive(List<LetterCall> calls, Reply<ShareDelivery.Redriven> reply) implements Command {}
+
+    /** Adds to the figures of an ordered queue what waits for keys. */
+    record DescribeKeys(QueueFigures figures, Reply<QueueFigures> reply) implements Command {}
 
     record Confirm(Reply<Receipt> reply) implements Command {}
 
@@ -132,6 +143,8 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
                 .onMessage(Visit.class, this::onVisit)
                 .onMessage(Acknowledge.class, message -> step(nowMs -> acknowledge(message, nowMs)))
                 .onMessage(Lease.class, message -> step(nowMs -> lease(message, nowMs)))
+                .onMessage(Redrive.class, message -> step(nowMs -> redrive(message, nowMs)))
+                .onMessage(DescribeKeys.class, message -> step(nowMs -> describeKeys(message, nowMs)))
                 .onMessage(Confirm.class, message -> step(nowMs -> partition.confirm(message.reply(), nowMs)))
                 .onMessage(Leave.class, message -> step(nowMs -> leave(message, nowMs)))
                 .onMessage(LettersAnswered.class, message -> step(nowMs -> letters.answered(message, nowMs)))
@@ -142,6 +155,7 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
                         prompt -> step(nowMs -> tickAtMs = prompt == Prompt.TICK ? Long.MAX_VALUE : tickAtMs))
                 .onSignal(PostStop.class, stop -> {
                     handle.replica.unlisten(listener);
+                    registry.memory.add(handle.payer, -keyBytes);
                     return this;
                 })
                 .build();
@@ -173,17 +187,60 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
                 nowMs);
     }
 
+    /** Whether the state is loaded. If not, the message comes again once it is, or is refused. */
+    private boolean isLoadedFor(Command message, Consumer<Errors> refuse, long nowMs) {
+        if (partition.tally().isPresent()) {
+            return true;
+        }
+        partition.confirm(
+                loaded -> {
+                    if (loaded.error() == Errors.NONE) {
+                        handle.tell(message);
+                    } else {
+                        refuse.accept(loaded.error());
+                    }
+                },
+                nowMs);
+        return false;
+    }
+
+    private void redrive(Redrive message, long nowMs) {
+        if (isLoadedFor(
+                message, error -> message.reply().complete(new ShareDelivery.Redriven(error, List.of())), nowMs)) {
+            long logStart = Optional.ofNullable(handle.view())
+                    .map(view -> view.log().logStartOffset())
+                    .orElse(0L);
+            CompletableFuture<Receipt> stored = new CompletableFuture<>();
+            List<LetterCall.Answer> answers = partition.redrive(message.calls(), logStart, stored::complete, nowMs);
+            var _ = stored.thenAccept(
+                    receipt -> message.reply().complete(new ShareDelivery.Redriven(receipt.error(), answers)));
+        }
+    }
+
+    private void describeKeys(DescribeKeys message, long nowMs) {
+        if (!isLoadedFor(message, _ -> message.reply().complete(message.figures()), nowMs)) {
+            return;
+        }
+        PartitionView view = handle.view();
+        if (view == null) {
+            message.reply().complete(message.figures());
+            return;
+        }
+        try {
+            for (int left = DESCRIBED_SLICES; left > 0 && picker.readKeys(view.log(), rules.get()); ) {
+                left--;
+            }
+        } catch (StorageException unreadable) {
+            message.reply().complete(message.figures());
+            return;
+        }
+        long unseen = view.log().highWatermark() - partition.limitOffset().orElse(Long.MAX_VALUE);
+        message.reply().complete(message.figures().ordered(partition.keyWaits(), Math.max(0, unseen)));
+    }
+
     private void lease(Lease message, long nowMs) {
-        if (partition.tally().isEmpty()) {
-            partition.confirm(
-                    loaded -> {
-                        if (loaded.error() == Errors.NONE) {
-                            handle.tell(message);
-                        } else {
-                            message.reply().complete(new ShareDelivery.Leased(loaded.error(), List.of()));
-                        }
-                    },
-                    nowMs);
+        if (!isLoadedFor(
+                message, error -> message.reply().complete(new ShareDelivery.Leased(error, List.of())), nowMs)) {
             return;
         }
         CompletableFuture<Receipt> stored = new CompletableFuture<>();
@@ -266,6 +323,8 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         }
         boolean ended = partition.ending() != Errors.NONE;
         show(ended, nowMs);
+        registry.memory.add(handle.payer, partition.keyBytes() - keyBytes);
+        keyBytes = partition.keyBytes();
         if (ended) {
             handle.replica.unlisten(listener);
             fetches.refuseAll(partition.ending());
@@ -279,14 +338,13 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         Optional<DeliveryTally> tally = partition.tally();
         PartitionView view = handle.view();
         boolean behindLimit = view != null
-                && tally.filter(counted -> counted.endOffset() < view.log().highWatermark())
-                        .isPresent()
-                && partition.isFull();
+                && partition.isFull()
+                && partition.limitOffset().orElse(Long.MAX_VALUE) < view.log().highWatermark();
         boolean behindTransaction = view != null
                 && view.log().lastStableOffset() < view.log().highWatermark()
                 && rules.get().committedOnly();
-        Optional<Stall> atLimit =
-                tally.flatMap(counted -> fetches.atLimit(counted, partition::oldestHolder, behindLimit, nowMs));
+        Optional<Stall> atLimit = tally.flatMap(counted ->
+                fetches.atLimit(counted, partition::oldestHolder, behindLimit, partition.isFullOfKeys(), nowMs));
         handle.show(new SharePartitionHandle.Shown(
                 tally,
                 letters.written(),
@@ -350,6 +408,11 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         public List<EpochStart> epochs() {
             PartitionView view = handle.view();
             return view == null ? List.of() : view.log().epochStarts();
+        }
+
+        @Override
+        public boolean hasRoom() {
+            return registry.memory.hasRoom(handle.payer);
         }
 
         @Override

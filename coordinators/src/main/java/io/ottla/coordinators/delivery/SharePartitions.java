@@ -1,7 +1,6 @@
 package io.ottla.coordinators.delivery;
 
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.Props;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.time.Uptime;
@@ -16,7 +15,7 @@ final class SharePartitions {
     /** Stands for a principal where the node itself needs a share partition. It is never refused. */
     static final String NODE = "";
 
-    private static final Props DISPATCHER = DispatcherSelector.fromConfig("ottla.share-dispatcher");
+    static final String DISPATCHER = "ottla.share-dispatcher";
 
     final ShareMemory memory = new ShareMemory();
     private final DeliveryContext context;
@@ -42,7 +41,7 @@ final class SharePartitions {
                     .systemActorOf(
                             SharePartitionActor.create(handle, this, context),
                             "share-partition-" + spawned++,
-                            DISPATCHER));
+                            DispatcherSelector.fromConfig(DISPATCHER)));
             memory.add(principal, ShareMemory.PARTITION_BYTES);
             SharePartitionHandle former = handles.put(id, handle);
             if (former != null) {

@@ -105,7 +105,7 @@ final class WaitingFetches {
     }
 
     Optional<Stall> stall() {
-        return stall;
+        return stall.or(picker::stall);
     }
 
     /** Why a fetch gets nothing now. */
@@ -121,7 +121,12 @@ final class WaitingFetches {
     }
 
     /** The stall of a partition whose limit has kept new records back for a while. */
-    Optional<Stall> atLimit(DeliveryTally tally, Supplier<Optional<String>> holder, boolean behindLimit, long nowMs) {
+    Optional<Stall> atLimit(
+            DeliveryTally tally,
+            Supplier<Optional<String>> holder,
+            boolean behindLimit,
+            boolean fullOfKeys,
+            long nowMs) {
         if (!behindLimit || finished != tally.startOffset() + tally.complete()) {
             finished = tally.startOffset() + tally.complete();
             movedAtMs = nowMs;
@@ -130,7 +135,10 @@ final class WaitingFetches {
                 ? Optional.empty()
                 : Optional.of(new Stall(
                         "new records wait behind its limit of "
-                                + (tally.isFullOfDelays() ? "delayed records: " : "records in flight: ") + tally.held()
+                                + (fullOfKeys
+                                        ? "records that wait for their keys: "
+                                        : tally.isFullOfDelays() ? "delayed records: " : "records in flight: ")
+                                + tally.held()
                                 + " are held and "
                                 + tally.delayed() + " delayed, and the oldest has offset " + tally.startOffset()
                                 + holder.get().map(" and is held by "::concat).orElse(""),

@@ -6,6 +6,7 @@ import io.ottla.coordinators.share.state.QueueStart;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
+import io.ottla.limits.conventions.HandledLetters;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,10 @@ public interface RemoteShares {
     void remind(int node, SharePartitionId id);
 
     /** Has a partition's leader count the group's records. Empty if it cannot. */
-    CompletionStage<Optional<QueueFigures>> figures(int node, SharePartitionId id, boolean added);
+    CompletionStage<Optional<QueueFigures>> figures(int node, SharePartitionId id, boolean added, boolean withKeys);
+
+    /** Reads dead letters from a partition that the node leads. Fails if it cannot. */
+    CompletionStage<LetterChunk> letters(int node, HandledLetters.Source source, long offset);
 
     /** Asks a node for {@link ShareStates#startsHere}. Empty if it cannot tell. */
     CompletionStage<Optional<List<QueueStart>>> queueStarts(int node, List<Integer> statePartitions);

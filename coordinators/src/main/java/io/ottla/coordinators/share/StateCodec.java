@@ -11,20 +11,28 @@ import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.limits.conventions.HandledLetters;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.apache.kafka.common.utils.Bytes;
 
 /**
  * A share partition's state in Ottla's own format, for its topic and between nodes. Numbers are varints, but for the two random ones.
  *
  * <pre>
- *   state: state epoch | leader epoch | start offset | writer | sequence | rejected | exhausted | removed | batches
- *   batch: distance from the last batch | size - 1 | state, +8 with a note, +16 if only released | delivery count | until | lease | reason
+ *   state: [-2 | handled letters] | state epoch | leader epoch | start offset | writer | sequence | rejected | exhausted | removed | batches
+ *   batch: distance from the last batch | size - 1 | state, +8 with a note, +16 if only released, +32 if redriven | delivery count
+ *          | until | lease | reason | letter
  * </pre>
  */
 public final class StateCodec {
     private static final int HAS_NOTE = 8;
     private static final int ONLY_RELEASED = 16;
+
+    private static final int REDRIVEN = 32;
+    /** No state epoch is so low. */
+    private static final long HAS_LETTERS = -2;
 
     private StateCodec() {}
 
@@ -59,6 +67,9 @@ public final class StateCodec {
     }
 
     static FieldWriter write(StoredState state, FieldWriter out) {
+        if (!state.handled().books().isEmpty()) {
+            out.varlong(HAS_LETTERS).compactBytes(Bytes.wrap(state.handled().toBytes()));
+        }
         out.varlong(state.stateEpoch())
                 .varlong(state.leaderEpoch())
                 .varlong(state.startOffset())
@@ -74,17 +85,25 @@ public final class StateCodec {
                     note.untilMs() != 0 || note.lease() != 0 || !note.reason().isEmpty();
             out.varlong(batch.first() - next[0])
                     .varlong(batch.last() - batch.first())
-                    .int8(batch.state().code() + (noted ? HAS_NOTE : 0) + (note.onlyReleased() ? ONLY_RELEASED : 0))
+                    .int8(batch.state().code()
+                            + (noted ? HAS_NOTE : 0)
+                            + (note.onlyReleased() ? ONLY_RELEASED : 0)
+                            + (note.letter() != 0 ? REDRIVEN : 0))
                     .varlong(batch.deliveryCount());
             if (noted) {
                 out.varlong(note.untilMs()).varlong(note.lease()).compactString(note.reason());
+            }
+            if (note.letter() != 0) {
+                out.varlong(note.letter());
             }
             next[0] = batch.last() + 1;
         });
     }
 
     static StoredState read(FieldReader in) {
-        int stateEpoch = (int) in.varlong();
+        long lead = in.varlong();
+        HandledLetters handled = lead == HAS_LETTERS ? handled(in) : HandledLetters.NONE;
+        int stateEpoch = (int) (lead == HAS_LETTERS ? in.varlong() : lead);
         int leaderEpoch = (int) in.varlong();
         long startOffset = in.varlong();
         Revision revision = new Revision(in.int64(), in.varlong());
@@ -99,13 +118,25 @@ public final class StateCodec {
             next[0] = last + 1;
             int code = in.int8();
             int count = (int) in.varlong();
-            boolean released = (code & ONLY_RELEASED) != 0;
-            Note note = (code & HAS_NOTE) != 0
-                    ? new Note(in.varlong(), in.varlong(), in.compactString(), released)
-                    : released ? new Note(0, 0, "", true) : Note.NONE;
-            return new StateBatch(first, last, state(code % HAS_NOTE), count, note);
+            boolean noted = (code & HAS_NOTE) != 0;
+            Note note = new Note(
+                    noted ? in.varlong() : 0,
+                    noted ? in.varlong() : 0,
+                    noted ? in.compactString() : "",
+                    (code & ONLY_RELEASED) != 0,
+                    (code & REDRIVEN) != 0 ? in.varlong() : 0);
+            return new StateBatch(
+                    first, last, state(code % HAS_NOTE), count, note.equals(Note.NONE) ? Note.NONE : note);
         });
-        return new StoredState(stateEpoch, leaderEpoch, startOffset, batches, drops, revision);
+        return new StoredState(stateEpoch, leaderEpoch, startOffset, batches, drops, revision, handled);
+    }
+
+    private static HandledLetters handled(FieldReader in) {
+        try {
+            return HandledLetters.read(ByteBuffer.wrap(in.compactBytes().get()));
+        } catch (BufferUnderflowException cut) {
+            throw new MalformedRecordException("the handled dead letters are cut short");
+        }
     }
 
     static DeliveryState state(int code) {

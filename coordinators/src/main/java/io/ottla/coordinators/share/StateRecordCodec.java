@@ -64,7 +64,7 @@ public final class StateRecordCodec {
 
     private static byte[] value(StateRecord.Snapshot snapshot) {
         StoredState state = snapshot.state();
-        if (state.revision().isOrdered()) {
+        if (state.revision().isOrdered() || !state.handled().books().isEmpty()) {
             FieldWriter head = new FieldWriter()
                     .int16(OWN_VERSION)
                     .int32(snapshot.number())

@@ -29,6 +29,7 @@ class DeliveryContextTest {
                     null,
                     null,
                     null,
+                    null,
                     null)
             .rules(OWN.group());
 

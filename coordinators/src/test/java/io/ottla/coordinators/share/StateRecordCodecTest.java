@@ -14,6 +14,7 @@ import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRecord;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.limits.conventions.HandledLetters;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -84,9 +85,17 @@ class StateRecordCodecTest {
     void aWriteBetweenNodesKeepsWhatItBuildsOnAndWhatWasOnlyReleased() {
         SharePartitionId id = new SharePartitionId("workers", new Uuid(1, 2), 3);
         List<StateBatch> batches = List.of(
-                new StateBatch(5, 5, DeliveryState.AVAILABLE, 1, new Note(0, 0, "", true)),
-                new StateBatch(9, 9, DeliveryState.ACQUIRED, 2, new Note(70, 8, "", true)));
-        StoredState state = new StoredState(1, 2, 4, batches, Drops.NONE, new Revision(7, 300));
+                new StateBatch(5, 5, DeliveryState.AVAILABLE, 1, new Note(0, 0, "", true, 1L << 48)),
+                new StateBatch(9, 9, DeliveryState.ACQUIRED, 2, new Note(70, 8, "", true, 0)));
+        StoredState state = new StoredState(
+                1,
+                2,
+                4,
+                batches,
+                Drops.NONE,
+                new Revision(7, 300),
+                HandledLetters.NONE.with(
+                        new HandledLetters.Source(new Uuid(3, 4), 5), new HandledLetters.Range(0, 17)));
 
         for (long since : List.of(0L, 299L)) {
             var write = new StateRequest.Write(id, state, since);

@@ -73,7 +73,7 @@ class QueuesPageIT {
                 .output();
 
         assertThat(blocks(page, "text"))
-                .hasSize(4)
+                .hasSize(6)
                 .allSatisfy(shown -> assertThat(output).contains(shown));
         assertThat(output)
                 .contains(

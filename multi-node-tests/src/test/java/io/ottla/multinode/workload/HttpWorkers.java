@@ -14,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +36,7 @@ final class HttpWorkers {
     private final HttpClient http;
     private final ClusterOfProcesses cluster;
     private final int nodes;
+    private final String name;
     private final String group;
     private final String records;
 
@@ -42,6 +44,7 @@ final class HttpWorkers {
     HttpWorkers(ClusterOfProcesses cluster, String clusterId, String topic) {
         this.http = TlsPorts.httpClient(cluster.node(1).addresses().http());
         this.cluster = cluster;
+        this.name = topic;
         this.nodes = cluster.nodes().size();
         this.group = "/v3/clusters/" + clusterId + "/share-groups/" + topic;
         this.records = group + "/topics/" + topic + "/records?key_format=STRING&";
@@ -114,6 +117,21 @@ final class HttpWorkers {
         JsonNode answer =
                 call(to(records.substring(0, records.indexOf("/records"))).build());
         return answer.has("waiting") ? answer : MissingNode.getInstance();
+    }
+
+    /** The console's plan for the group's open dead letters; missing if it fails. */
+    JsonNode openLetters() throws InterruptedException {
+        JsonNode answer =
+                call(to("/console/api/group/redrive-plan?group=" + name).build());
+        return answer.has("open") ? answer : MissingNode.getInstance();
+    }
+
+    /** Has the console redrive the letters of these jobs. That may fail halfway. */
+    void redrive(Collection<String> jobs) throws InterruptedException {
+        call(to("/console/api/group/redrive?group=" + name + "&job=" + String.join(",", jobs))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                .build());
     }
 
     /** A stream that is open. */

@@ -3,12 +3,15 @@ package io.ottla.protocol.outbound;
 import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.runtime.format.FieldReader;
 import io.ottla.coordinators.runtime.format.FieldWriter;
+import io.ottla.coordinators.share.LetterChunk;
 import io.ottla.coordinators.share.StateCodec;
 import io.ottla.coordinators.share.state.Drops;
 import io.ottla.coordinators.share.state.QueueStart;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.limits.conventions.HandledLetters;
+import io.ottla.limits.conventions.KeyWaits;
 import io.ottla.limits.conventions.OwnField;
 import io.ottla.storage.epoch.EpochStart;
 import java.nio.ByteBuffer;
@@ -16,17 +19,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Message;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** What the {@link OwnField} holds in the messages of share groups. */
 public final class ShareTags {
     /** A ShareAcknowledge with this byte has calls on leases. */
     public static final byte LEASES = 1;
 
-    /** One with this byte asks for figures, and its next byte tells whether the partition was added. */
+    /** One with this byte asks for figures, and its next bytes tell whether the partition was added and whether keys are wanted. */
     public static final byte FIGURES = 2;
 
     /** A Produce with this byte has dead letters, which no data contract refuses. */
     public static final byte DEAD_LETTERS = 3;
+
+    /** A node's ShareAcknowledge with this byte and an offset asks for dead letters. {@link LetterCall#TAG} is the byte before it. */
+    public static final byte READ_LETTERS = 5;
 
     private static final int FIGURES_BYTES = 10 * Long.BYTES;
 
@@ -100,11 +107,42 @@ public final class ShareTags {
                 .map(in -> in.array(() -> new QueueStart(in.compactString(), in.int64(), true)));
     }
 
-    /** Adds a share partition's figures. */
-    public static <M extends Message> M put(M part, QueueFigures figures) {
+    static <M extends Message> M askForLetters(M request, long offset) {
+        return OwnField.put(
+                request,
+                ByteBuffer.allocate(1 + Long.BYTES)
+                        .put(READ_LETTERS)
+                        .putLong(offset)
+                        .array());
+    }
+
+    /** Adds the answer to that. */
+    public static <M extends Message> M put(M response, LetterChunk chunk) {
+        ByteBuffer out = ByteBuffer.allocate(2 * Long.BYTES + chunk.batches().sizeInBytes());
+        return OwnField.put(
+                response,
+                out.putLong(chunk.logStart())
+                        .putLong(chunk.end())
+                        .put(chunk.batches().buffer())
+                        .array());
+    }
+
+    static Optional<LetterChunk> letters(Message response) {
+        return OwnField.of(response, 2 * Long.BYTES)
+                .map(in -> new LetterChunk(in.getLong(), in.getLong(), MemoryRecords.readableRecords(in.slice())));
+    }
+
+    /**
+     * Adds a share partition's figures.
+     *
+     * @param openLetters the dead letters that are not handled; -1 if that is unknown
+     */
+    public static <M extends Message> M put(M part, QueueFigures figures, long openLetters) {
+        byte[] handled = figures.handled().toBytes();
+        byte[] keys = figures.keyWaits().map(KeyWaits::toBytes).orElse(new byte[0]);
         return OwnField.put(
                 part,
-                ByteBuffer.allocate(FIGURES_BYTES)
+                ByteBuffer.allocate(FIGURES_BYTES + Long.BYTES + handled.length + keys.length)
                         .putLong(figures.waiting())
                         .putLong(figures.held())
                         .putLong(figures.delayed())
@@ -115,6 +153,9 @@ public final class ShareTags {
                         .putLong(figures.drops().exhausted())
                         .putLong(figures.drops().removed())
                         .putLong(figures.heldBack())
+                        .putLong(openLetters)
+                        .put(handled)
+                        .put(keys)
                         .array());
     }
 
@@ -128,6 +169,10 @@ public final class ShareTags {
                         in.getLong(),
                         in.getLong(),
                         new Drops(in.getLong(), in.getLong(), in.getLong()),
-                        in.getLong()));
+                        in.getLong(),
+                        in.hasRemaining()
+                                ? HandledLetters.read(in.position(FIGURES_BYTES + Long.BYTES))
+                                : HandledLetters.NONE,
+                        in.hasRemaining() ? Optional.of(KeyWaits.read(in)) : Optional.empty()));
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.protocol.outbound;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.delivery.ShareSession;
 import io.ottla.coordinators.delivery.state.QueueFigures;
+import io.ottla.coordinators.share.LetterChunk;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.state.DeliveryState;
 import io.ottla.coordinators.share.state.QueueStart;
@@ -11,6 +12,7 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.limits.conventions.HandledLetters;
 import io.ottla.limits.conventions.OwnField;
 import io.ottla.protocol.outbound.connection.WireCodec;
 import java.util.List;
@@ -53,6 +55,9 @@ final class TcpShares implements RemoteShares {
 
     /** Figures wait for a state and for a disk. */
     private static final int FIGURES_LANE = 2;
+
+    /** Old letters may wait for tiered storage. */
+    private static final int READ_LETTERS_LANE = 3;
 
     private static final int PRODUCE_TIMEOUT_MS = 10_000;
 
@@ -212,10 +217,22 @@ final class TcpShares implements RemoteShares {
     }
 
     @Override
-    public CompletionStage<Optional<QueueFigures>> figures(int node, SharePartitionId id, boolean added) {
-        return nodes.ask(node, FIGURES_LANE, ACKNOWLEDGE, OwnField.put(naming(id), ShareTags.FIGURES, (byte)
-                        (added ? 1 : 0)))
+    public CompletionStage<Optional<QueueFigures>> figures(
+            int node, SharePartitionId id, boolean added, boolean withKeys) {
+        return nodes.ask(
+                        node,
+                        FIGURES_LANE,
+                        ACKNOWLEDGE,
+                        OwnField.put(naming(id), ShareTags.FIGURES, (byte) (added ? 1 : 0), (byte) (withKeys ? 1 : 0)))
                 .handle((response, failure) -> failure == null ? ShareTags.figures(response) : Optional.empty());
+    }
+
+    @Override
+    public CompletionStage<LetterChunk> letters(int node, HandledLetters.Source source, long offset) {
+        // The letters belong to no one group.
+        var request = naming(new SharePartitionId("-", source.topicId(), source.partition()));
+        return nodes.ask(node, READ_LETTERS_LANE, ACKNOWLEDGE, ShareTags.askForLetters(request, offset))
+                .thenApply(response -> ShareTags.letters(response).orElseThrow(Errors.LEADER_NOT_AVAILABLE::exception));
     }
 
     @Override

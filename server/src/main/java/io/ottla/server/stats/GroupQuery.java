@@ -14,11 +14,14 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.protocol.Broker;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -36,7 +39,8 @@ record GroupQuery(String group, CompletionStage<OptionalInt> members, Completion
             TopicPartition partition,
             long offset,
             long finished,
-            CompletionStage<Optional<QueueFigures>> figures) {}
+            CompletionStage<Optional<QueueFigures>> figures,
+            CompletionStage<Map<Integer, Long>> deadLetters) {}
 
     /** Asks, and does not wait. */
     static GroupQuery start(Broker broker, GroupListing listing) {
@@ -78,7 +82,8 @@ record GroupQuery(String group, CompletionStage<OptionalInt> members, Completion
                                 commit.getKey(),
                                 commit.getValue().offset(),
                                 0,
-                                CompletableFuture.completedFuture(Optional.empty())))
+                                CompletableFuture.completedFuture(Optional.empty()),
+                                CompletableFuture.completedFuture(Map.of())))
                         .toList()));
     }
 
@@ -92,16 +97,26 @@ record GroupQuery(String group, CompletionStage<OptionalInt> members, Completion
         PartitionSet added = description.added();
         PartitionSet initialized = description.initialized().plus(added);
         List<CompletionStage<Optional<QueueFigures>>> figures = new ArrayList<>();
+        List<CompletionStage<Map<Integer, Long>>> letters = new ArrayList<>();
         List<TopicPartition> partitions = new ArrayList<>();
         List<StateRequest> requests = new ArrayList<>();
         for (Uuid id : initialized.topics()) {
             broker.metadata().image().topics().name(id).ifPresent(topic -> {
+                Map<Integer, QueueFigures> found = new ConcurrentHashMap<>();
+                List<CompletableFuture<?>> asked = new ArrayList<>();
                 for (int number : initialized.partitions(id)) {
                     partitions.add(new TopicPartition(topic, number));
                     requests.add(new StateRequest.Summarize(new SharePartitionId(group, id, number)));
                     figures.add(broker.shares()
-                            .figures(new SharePartitionId(group, id, number), added.contains(id, number)));
+                            .figures(new SharePartitionId(group, id, number), added.contains(id, number), false));
+                    asked.add(figures.getLast()
+                            .thenAccept(known -> known.ifPresent(one -> found.put(number, one)))
+                            .toCompletableFuture());
                 }
+                CompletionStage<Map<Integer, Long>> open = CompletableFuture.allOf(
+                                asked.toArray(CompletableFuture<?>[]::new))
+                        .thenCompose(_ -> broker.shares().letterDepths().of(group, topic, found));
+                letters.addAll(Collections.nCopies(asked.size(), open));
             });
         }
         return broker.shares()
@@ -125,7 +140,8 @@ record GroupQuery(String group, CompletionStage<OptionalInt> members, Completion
                                                         ? 0
                                                         : -1),
                                         Math.max(0, answers.get(i).completeCount()),
-                                        figures.get(i)))
+                                        figures.get(i),
+                                        letters.get(i)))
                                 .toList());
     }
 }

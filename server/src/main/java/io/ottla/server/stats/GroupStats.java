@@ -110,12 +110,14 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
                     partition.partition(),
                     commit.offset(),
                     figures.map(found -> OptionalLong.of(found.lag())).orElse(lag),
-                    figures.map(GroupStats::jobs)));
+                    figures.map(found -> jobs(
+                            found,
+                            deadline.await(commit.deadLetters()).map(open -> open.get(partition.partition()))))));
         }
         return offsets;
     }
 
-    private static Jobs jobs(QueueFigures figures) {
+    private static Jobs jobs(QueueFigures figures, Optional<Long> deadLetters) {
         long ageMs = figures.oldestOffset() < 0 ? 0 : figures.oldestAgeMs();
         Drops drops = figures.drops();
         return new Jobs(
@@ -123,13 +125,8 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
                 figures.held(),
                 figures.delayed(),
                 ageMs < 0 ? OptionalLong.empty() : OptionalLong.of(ageMs),
-                Map.of(
-                        "rejected",
-                        drops.rejected(),
-                        "delivery_limit",
-                        drops.exhausted(),
-                        "retention",
-                        drops.removed()));
+                Map.of("rejected", drops.rejected(), "delivery_limit", drops.exhausted(), "retention", drops.removed()),
+                deadLetters);
     }
 
     /** In the consumer protocol, Assigning counts as PreparingRebalance and Reconciling as CompletingRebalance. */

@@ -1,6 +1,7 @@
 package io.ottla.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ottla.server.Node;
 import io.ottla.server.options.NodeOptions;
@@ -85,6 +86,47 @@ class FewRightsTest {
         assertThat(cluster.run(1, "group undo --execute " + undo).err()).contains("READ on payments");
 
         assertThat(cluster.run(0, "group list").out()).doesNotContain("undone");
+    }
+
+    @Test
+    void aQueuesKeysAndLettersNeedTheRightToReadItsTopic() throws Exception {
+        cluster.run(0, "setting set --group mailers ottla.share.order=key");
+        cluster.run(0, "produce mails --key-separator : --file " + cluster.file("ann:1\nann:2\nann:3\n"));
+        String group = "/v3/clusters/"
+                + cluster.http("GET", "/v3/clusters", "")
+                        .at("/data/0/cluster_id")
+                        .asText() + "/share-groups/mailers";
+        String receipt = cluster.http("GET", group + "/topics/mails/records", "")
+                .at("/data/0/receipt")
+                .asText();
+        cluster.http("POST", group + "/receipts/" + receipt + "/reject?reason=bounced", "");
+        await().untilAsserted(() -> assertThat(
+                        cluster.run(0, "group describe mailers").out())
+                .contains("Waiting for their key: 1; 1 behind 'ann' at offset 1", "Open dead letters of mails: 1"));
+        assertThat(cluster.run(0, "group redrive mailers --key ann --reason bounce --from 1h --job mails:0")
+                        .out())
+                .containsPattern("mails:0:0 .* ann +bounced")
+                .contains("Would redrive 1 of 1 open dead letter.");
+        assertThat(cluster.run(0, "group redrive mailers --until 1h --execute").out())
+                .contains("Redrove 0 of 1");
+        assertThat(cluster.run(2, "group redrive mailers --job mails-0:x").err())
+                .contains("names no job");
+
+        cluster.run(0, "acl add --user * --topic mails --operation describe");
+
+        await().untilAsserted(() -> assertThat(
+                        cluster.run(0, "group describe mailers").out())
+                .contains("Waiting for their key: 1")
+                .doesNotContain("'ann'"));
+        assertThat(cluster.run(1, "group redrive mailers --dismiss --execute").err())
+                .contains("access denied", "dlq.mailers.mails");
+        assertThat(cluster.http("GET", "/console/api/group/redrive-plan?group=mailers", "")
+                        .toString())
+                .doesNotContain("bounced");
+        assertThat(cluster.http("GET", group + "/topics/mails", "")
+                        .path("dead_letters")
+                        .asInt())
+                .isOne();
     }
 
     @Test

@@ -10,9 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.admin.Settings;
 import io.ottla.admin.topic.DeadLetterTopic;
 import io.ottla.clients.ClusterClients;
-import io.ottla.integration.SmallClusters;
 import io.ottla.limits.conventions.LetterTopic;
-import io.ottla.testkit.OttlaCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -35,48 +32,14 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The leases that share partitions hold, on three nodes. */
 @Tag("faults")
 @Tag("part:queues")
-class StoredLeasesTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+class StoredLeasesTest extends QueueNodes {
     private static final String HOUR = "lease_ms=3600000";
-
-    private static OttlaCluster nodes;
-    private static Admin admin;
-
-    @BeforeAll
-    static void start() {
-        nodes = SmallClusters.builder()
-                .brokers(3)
-                .set("share.coordinator.state.topic.num.partitions", "1")
-                .set("auto.create.topics.enable", "false")
-                .set("group.share.min.record.lock.duration.ms", "1000")
-                .set("errors.deadletterqueue.auto.create.topics.enable", "true")
-                .start();
-        admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrapServers()));
-    }
-
-    @AfterEach
-    void startAll() {
-        nodes.startAll();
-    }
-
-    @AfterAll
-    static void stop() {
-        admin.close();
-        nodes.close();
-    }
-
-    private static QueueCalls queue(String name, int partitions, String... settings) throws Exception {
-        return new QueueCalls(nodes, admin, new NewTopic(name, partitions, (short) 3), settings);
-    }
 
     private static void awaitInSync(QueueCalls queue) {
         await().atMost(PATIENCE)

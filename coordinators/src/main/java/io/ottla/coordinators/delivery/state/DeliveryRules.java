@@ -7,12 +7,13 @@ import io.ottla.coordinators.share.state.DeliveryState;
  *
  * @param lockMs how long a member holds a record
  * @param deliveryLimit after so many deliveries a record has failed
- * @param maxInFlight the most unfinished records that are not delayed
+ * @param maxInFlight the most unfinished records that are not delayed, and wait for no key
  * @param committedOnly whether open and aborted transactions are withheld
  * @param offsetReset {@code earliest}, {@code latest}, or {@code by_duration:} and a duration
  * @param letters where failed records go
  * @param backoffMs the delay after a record's first failed delivery. It doubles with each further one, up to {@code maxBackoffMs}
  * @param httpBackoffMs the same after an HTTP worker's release that names no delay
+ * @param byKey whether a record waits for the earlier records of its key
  */
 public record DeliveryRules(
         int lockMs,
@@ -24,7 +25,8 @@ public record DeliveryRules(
         LetterRules letters,
         int backoffMs,
         int httpBackoffMs,
-        int maxBackoffMs) {
+        int maxBackoffMs,
+        boolean byKey) {
     /** While so many records of a partition are delayed, it delivers no new ones. Those that are out may still be delayed. */
     static final int MAX_DELAYED = 10_000;
 

@@ -9,6 +9,7 @@ package io.ottla.coordinators.delivery.state;
  * @param held how many members and leases hold now
  * @param leased how many of those are leases
  * @param awaitingDeadLetter how many have failed and are not in the dead-letter queue yet
+ * @param behindKey how many wait for an earlier record of their key
  * @param runs how many stretches of records with equal states there are
  */
 public record DeliveryTally(
@@ -19,6 +20,7 @@ public record DeliveryTally(
         long leased,
         long delayed,
         long awaitingDeadLetter,
+        long behindKey,
         int runs) {
     /** Whether so many records are delayed that no new one is delivered. */
     public boolean isFullOfDelays() {
@@ -28,6 +30,7 @@ public record DeliveryTally(
     /** How many new records may be delivered; 0 or less for none. */
     long room(DeliveryRules rules) {
         long inFlight = endOffset - startOffset;
-        return Math.min(rules.maxInFlight() - (inFlight - complete - delayed), DeliveryRules.MAX_DELAYED - delayed);
+        return Math.min(
+                rules.maxInFlight() - (inFlight - complete - delayed - behindKey), DeliveryRules.MAX_DELAYED - delayed);
     }
 }

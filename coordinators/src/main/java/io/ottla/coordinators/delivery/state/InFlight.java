@@ -2,10 +2,12 @@ package io.ottla.coordinators.delivery.state;
 
 import io.ottla.coordinators.share.state.DeliveryState;
 import io.ottla.coordinators.share.state.Drops;
+import io.ottla.limits.conventions.HandledLetters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records between a share partition's start offset and the last one that was delivered. The start offset moves over every record at
@@ -18,9 +20,12 @@ final class InFlight {
     private long start;
     private long end;
     private Drops drops;
+    private HandledLetters handled;
+    private @Nullable KeyOrder order;
 
     /** No record yet. */
-    InFlight(long startOffset, Drops drops) {
+    InFlight(long startOffset, Drops drops, HandledLetters handled) {
+        this.handled = handled;
         this.start = startOffset;
         this.end = startOffset;
         this.drops = drops;
@@ -28,6 +33,57 @@ final class InFlight {
 
     Drops drops() {
         return drops;
+    }
+
+    HandledLetters handled() {
+        return handled;
+    }
+
+    void handle(HandledLetters more) {
+        handled = more;
+        runs.touch();
+    }
+
+    /** Null unless the group keeps the order of keys. */
+    @Nullable
+    KeyOrder order() {
+        return order;
+    }
+
+    /** Forgets all keys. With {@code byKey}, they are to be read again. */
+    void startOrder(boolean byKey) {
+        if (runs.behindKey() > 0) {
+            settleAll(Standing::behindKey, waiting -> waiting.behindKey(false));
+        }
+        order = byKey ? new KeyOrder() : null;
+    }
+
+    /** The coordinator has the runs as they were after so many changes. */
+    void stored(long changes) {
+        runs.stored(changes);
+        if (order != null) {
+            order.stored(changes, offset -> {
+                if (at(offset).behindKey()) {
+                    change(offset, offset, waiting -> waiting.behindKey(false));
+                }
+            });
+        }
+    }
+
+    /** The first offset from this one on that is neither acknowledged nor archived. */
+    long firstUnfinished(long from) {
+        Run run = runs.at(from);
+        return run != null && run.state().isFinal() ? run.last() + 1 : Math.max(from, start);
+    }
+
+    /** Makes a finished record available again, as one that was never delivered. The start offset goes back to it. */
+    void reopen(long offset, long letter) {
+        if (offset < start) {
+            long finishedEnd = start;
+            start = offset;
+            runs.put(new Run(offset, finishedEnd - 1, Standing.FINISHED));
+        }
+        change(offset, offset, _ -> Standing.NEW.redrivenFrom(letter));
     }
 
     /** When a lock, a lease or a delay ends at the earliest, steady clock. */
@@ -89,6 +145,13 @@ final class InFlight {
             runs.put(new Run(Math.max(from, end), last, changed(Standing.NEW, change)));
             end = last + 1;
         }
+        if (order != null) {
+            for (Run run : runs.overlapping(from, last)) {
+                if (run.state().isFinal()) {
+                    order.finished(run.first(), run.last(), runs.changes());
+                }
+            }
+        }
         join(joinFrom, last + 1);
         for (Run head = runs.first(); head != null && head.state().isFinal(); head = runs.first()) {
             runs.remove(head);
@@ -98,7 +161,9 @@ final class InFlight {
 
     private static Standing changed(Standing standing, UnaryOperator<Standing> change) {
         Standing next = change.apply(standing);
-        return next.state().isFinal() ? Standing.FINISHED : next;
+        return next.state().isFinal()
+                ? Standing.FINISHED
+                : next.letter() == 0 ? next.redrivenFrom(standing.letter()) : next;
     }
 
     /** Ends or prolongs the deliveries of these offsets, and counts the records that fail by that. */
@@ -138,8 +203,8 @@ final class InFlight {
     /** Archives the waiting records among these offsets, which have none. One that was delivered before counts as removed. */
     void skip(long first, long last) {
         long lost = runs.overlapping(first, last).stream()
-                .filter(run ->
-                        run.state() == DeliveryState.AVAILABLE && run.standing().deliveryCount() > 0)
+                .filter(run -> run.state() == DeliveryState.AVAILABLE
+                        && (run.standing().deliveryCount() > 0 || run.standing().letter() != 0))
                 .mapToLong(run -> run.within(first, last).size())
                 .sum();
         drops = drops.plus(new Drops(0, 0, lost));
@@ -148,23 +213,29 @@ final class InFlight {
 
     /**
      * Archives what the log has lost, and returns whether there was any. A failed record still gets its dead letter. A held one waits for
-     * its verdict.
+     * its verdict. A redriven one is delivered from its letter.
      */
     boolean removeBelow(long offset) {
-        Predicate<Standing> open = standing -> standing.state() == DeliveryState.AVAILABLE;
+        Predicate<Standing> open = standing -> standing.state() == DeliveryState.AVAILABLE && standing.letter() == 0;
         long waited = Math.max(0, offset - end);
         boolean any = waited > 0;
         for (Run run : runs.overlapping(0, offset - 1)) {
             any |= open.test(run.standing());
-            waited += run.state() == DeliveryState.AVAILABLE
-                    ? run.within(0, offset - 1).size()
-                    : 0;
+            waited += open.test(run.standing()) ? run.within(0, offset - 1).size() : 0;
         }
         if (any) {
             drops = drops.plus(new Drops(0, 0, waited));
             change(0, offset - 1, standing -> open.test(standing) ? Standing.FINISHED : standing);
         }
         return any;
+    }
+
+    /** The letter of a redriven record is gone, so only the log can have it. */
+    void forgetLetter(long offset) {
+        Run run = runs.at(offset);
+        if (run != null && run.standing().letter() != 0) {
+            runs.put(new Run(run.first(), run.last(), run.standing().redrivenFrom(0)));
+        }
     }
 
     private void splitAt(long offset) {

@@ -27,6 +27,8 @@ final class Runs {
     private long leased;
     private long delayed;
     private long failed;
+    private long behindKey;
+    private long redriven;
     private long reasonChars;
 
     /** Adds a run, in the place of one with the same first offset. */
@@ -64,6 +66,8 @@ final class Runs {
         leased += run.standing().isLeased() ? size : 0;
         delayed += run.standing().isDelayed() ? size : 0;
         failed += run.state() == DeliveryState.ARCHIVING ? size : 0;
+        behindKey += run.standing().behindKey() ? size : 0;
+        redriven += run.standing().letter() != 0 ? size : 0;
         reasonChars += (long) sign * run.standing().reason().length();
     }
 
@@ -113,6 +117,19 @@ final class Runs {
         return changes;
     }
 
+    /** Counts a change of the state that concerns no run. */
+    void touch() {
+        changes++;
+    }
+
+    long behindKey() {
+        return behindKey;
+    }
+
+    long redriven() {
+        return redriven;
+    }
+
     /** The runs that have changed since {@link #stored}, in order. They cover every offset whose run has changed. */
     List<Run> unstored() {
         return unstored.keySet().stream().map(all::get).toList();
@@ -129,6 +146,6 @@ final class Runs {
     }
 
     DeliveryTally tally(long start, long end) {
-        return new DeliveryTally(start, end, complete, held, leased, delayed, failed, all.size());
+        return new DeliveryTally(start, end, complete, held, leased, delayed, failed, behindKey, all.size());
     }
 }

@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
  * Chooses the records for one fetch, as it is offered the log's batches in order. It changes nothing: {@link SharePartition#acquire}
@@ -19,6 +21,9 @@ public final class Selection {
 
     /** Offsets that have no record for this group: compacted or aborted. */
     final List<Run> skipped = new ArrayList<>();
+
+    /** Offsets whose records wait for an earlier one of their key. */
+    final List<Run> passed = new ArrayList<>();
 
     private final InFlight records;
     private final DeliveryRules rules;
@@ -88,18 +93,57 @@ public final class Selection {
         if (first > lastOffset) {
             return false;
         }
-        skip(cursor, deliverable ? first - 1 : lastOffset);
-        cursor = lastOffset + 1;
+        KeyOrder order = records.order();
+        long last = order == null || !deliverable ? lastOffset : Math.min(lastOffset, order.end() - 1);
+        skip(cursor, deliverable ? first - 1 : last);
+        cursor = Math.max(first, last + 1);
         if (deliverable) {
-            for (Iterator<Run> due = records.runs().due(first, lastOffset).iterator(); due.hasNext() && !full; ) {
-                Run run = due.next();
-                if (demand.wants(run.standing(), rules)) {
-                    take(run.within(first, lastOffset));
-                }
-            }
-            takeNew(Math.max(first, records.end()), lastOffset);
+            takeDue(first, last, _ -> true);
+            takeFree(new Run(Math.max(first, records.end()), last, Standing.NEW), this::takeNew);
         }
+        full |= last < lastOffset;
         return taken > before;
+    }
+
+    /**
+     * Offers the redriven records that the log has lost, and returns the chosen offsets.
+     *
+     * @param atHand whether an offset's letter is loaded
+     */
+    public List<Long> offerRedriven(long logStart, LongPredicate atHand) {
+        KeyOrder order = records.order();
+        takeDue(cursor, Math.min(logStart, order == null ? logStart : order.end()) - 1, atHand);
+        return chosen.stream().map(Run::first).toList();
+    }
+
+    private void takeDue(long first, long last, LongPredicate atHand) {
+        for (Iterator<Run> due = records.runs().due(first, last).iterator(); due.hasNext() && !full; ) {
+            Run run = due.next();
+            if (demand.wants(run.standing(), rules)) {
+                takeFree(run.within(first, last), free -> {
+                    full = !atHand.test(free.first());
+                    if (!full) {
+                        take(free);
+                    }
+                });
+            }
+        }
+    }
+
+    /** Offers the parts of the run that wait for no key, and passes the others. */
+    private void takeFree(Run run, Consumer<Run> taker) {
+        KeyOrder order = records.order();
+        for (long from = run.first(); from <= run.last() && !full; ) {
+            long waiting = order == null ? run.last() + 1 : order.firstWaiting(from, run.last());
+            if (waiting > from) {
+                taker.accept(run.within(from, waiting - 1));
+            }
+            if (waiting <= run.last() && !full) {
+                boolean adjoins = !passed.isEmpty() && passed.getLast().last() == waiting - 1;
+                passed.add(new Run(adjoins ? passed.removeLast().first() : waiting, waiting, Standing.NEW));
+            }
+            from = waiting + 1;
+        }
     }
 
     private void skip(long first, long last) {
@@ -126,17 +170,12 @@ public final class Selection {
         choose(run, throttled || demand.exact() ? limit - taken : run.size());
     }
 
-    private void takeNew(long first, long last) {
-        if (first > last || full) {
-            return;
-        }
+    private void takeNew(Run run) {
         if (room <= 0 || throttled) {
             full = true;
         } else {
             long before = taken;
-            choose(
-                    new Run(first, last, Standing.NEW),
-                    demand.exact() ? Math.min(room, limit - taken) : room + MAX_EXCESS);
+            choose(run, demand.exact() ? Math.min(room, limit - taken) : room + MAX_EXCESS);
             room -= taken - before;
         }
     }

@@ -7,6 +7,8 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.limits.conventions.KeyWaits;
+import io.ottla.limits.conventions.LetterCall;
 import io.ottla.storage.epoch.EpochStart;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delivery of one partition to one share group, during one leader epoch. Its invariants are Q1 to Q4 in {@code docs/invariants.md}.
+ * The delivery of one partition to one share group, during one leader epoch. Its invariants are Q1 to Q5, Q7 and G7 in {@code docs/invariants.md}.
  *
  * <p>A change takes effect in memory at once, and is answered when the share coordinator has stored it. A member's lock is never stored, so
  * after a failover its records are available. A lease is stored. After every call of a method, the host sends what {@link #takeCall} returns.
@@ -55,6 +57,11 @@ public final class SharePartition {
 
         /** Where the leader epochs begin in the partition's log. */
         List<EpochStart> epochs();
+
+        /** Whether the heap has room for the keys of more records. */
+        default boolean hasRoom() {
+            return true;
+        }
 
         /** Members have lost so many records, because their locks have expired. */
         default void locksExpired(long records) {}
@@ -184,10 +191,47 @@ public final class SharePartition {
             return Optional.empty();
         }
         DeliveryRules rules = host.rules();
+        KeyOrder order = order(records, rules);
         long next = records.next(rules, standing -> demand.wants(standing, rules), from);
-        return next < 0 || next >= readableEnd
+        return next < 0 || next >= readableEnd || (order != null && next >= order.end())
                 ? Optional.empty()
                 : Optional.of(new Selection(records, rules, demand, next));
+    }
+
+    private static @Nullable KeyOrder order(InFlight records, DeliveryRules rules) {
+        if (rules.byKey() != (records.order() != null)) {
+            records.startOrder(rules.byKey());
+        }
+        return records.order();
+    }
+
+    /** Begins to read the keys that it needs before it can deliver more; empty if it needs none below this offset. */
+    public Optional<KeyScan> scanKeys(long readableEnd) {
+        DeliveryRules rules = host.rules();
+        KeyOrder order = records == null ? null : order(records, rules);
+        if (records == null || order == null) {
+            return Optional.empty();
+        }
+        if (order.end() < records.end()) {
+            // The scan leaves finished records out, and the next leader must not deliver them after their successors.
+            firstChange = sync.lastChange();
+        }
+        return Optional.of(new KeyScan(records, order, rules, host.hasRoom()))
+                .filter(scan -> scan.nextOffset() < readableEnd && scan.wantsMore());
+    }
+
+    /** The records that wait for their keys. */
+    public KeyWaits keyWaits() {
+        return keys().map(KeyOrder::waits).orElse(KeyWaits.NONE);
+    }
+
+    /** What the keys take on the heap. */
+    public long keyBytes() {
+        return keys().map(KeyOrder::bytes).orElse(0L);
+    }
+
+    private Optional<KeyOrder> keys() {
+        return Optional.ofNullable(records).map(InFlight::order);
     }
 
     /** Locks the chosen records for their member. Nothing may have changed since {@link #select}. */
@@ -221,13 +265,16 @@ public final class SharePartition {
         }
     }
 
-    /** Archives the offsets in which a selection found nothing to deliver, and returns whether there were any. */
+    /** Archives the offsets in which a selection found no record, and sets aside those that wait for their keys. Returns whether there were any. */
     public boolean skip(Selection selection, long nowMs) {
+        for (Run run : selection.passed) {
+            Objects.requireNonNull(records).change(run.first(), run.last(), standing -> standing.behindKey(true));
+        }
         for (Run run : selection.skipped) {
             Objects.requireNonNull(records).skip(run.first(), run.last());
             sync.changed(nowMs);
         }
-        return !selection.skipped.isEmpty();
+        return !selection.skipped.isEmpty() || !selection.passed.isEmpty();
     }
 
     /** Archives what the log has lost. */
@@ -286,6 +333,41 @@ public final class SharePartition {
         }
         await(stored, nowMs);
         return answers;
+    }
+
+    /**
+     * Decides calls on dead letters, each by itself. Its state must be loaded.
+     *
+     * @param stored told when the answers hold; they do not after an error
+     */
+    public List<LetterCall.Answer> redrive(List<LetterCall> calls, long logStart, Reply<Receipt> stored, long nowMs) {
+        InFlight inFlight = Objects.requireNonNull(records);
+        long redriven = inFlight.runs().redriven();
+        List<LetterCall.Answer> answers = calls.stream()
+                .map(call -> Redrives.decide(call, inFlight, logStart))
+                .toList();
+        long change = sync.changed(nowMs);
+        if (inFlight.runs().redriven() > redriven) {
+            // The next leader would redrive a letter again whose job was delivered before that was stored.
+            firstChange = change;
+            inFlight.startOrder(host.rules().byKey());
+        }
+        await(stored, nowMs);
+        return answers;
+    }
+
+    /** Where the letter of this record is, if it was redriven. */
+    public Optional<Redrives.Place> letterOf(long offset) {
+        long letter = records == null ? 0 : records.at(offset).letter();
+        return records == null || letter == 0
+                ? Optional.empty()
+                : Optional.of(Redrives.place(letter, records.handled()));
+    }
+
+    /** The letter of this redriven record is gone. */
+    public void letterIsGone(long offset, long nowMs) {
+        Objects.requireNonNull(records).forgetLetter(offset);
+        sync.changed(nowMs);
     }
 
     /** Releases whatever a member holds, because its session has ended. */
@@ -367,9 +449,24 @@ public final class SharePartition {
                         && records.tally().held() == 0);
     }
 
-    /** Whether the limit of records in flight keeps it from delivering. */
+    /** Whether a limit keeps it from delivering: that of records in flight, of delayed ones, or of those that wait for their keys. */
     public boolean isFull() {
-        return records != null && records.next(host.rules(), Standing::isDue, 0) < 0;
+        long next = records == null ? 0 : records.next(host.rules(), Standing::isDue, 0);
+        return next < 0 || (isFullOfKeys() && next >= keys().orElseThrow().end());
+    }
+
+    /** Whether so many records wait for their keys that it looks at no further ones. */
+    public boolean isFullOfKeys() {
+        KeyOrder order = records == null ? null : records.order();
+        return order != null && order.waiting() > 0 && (order.waiting() >= KeyScan.MAX_WAITING || !host.hasRoom());
+    }
+
+    /** From where on a limit keeps records back, if one does. */
+    public OptionalLong limitOffset() {
+        if (records != null && records.tally().room(host.rules()) <= 0) {
+            return OptionalLong.of(records.end());
+        }
+        return isFullOfKeys() ? OptionalLong.of(keys().orElseThrow().end()) : OptionalLong.empty();
     }
 
     /** Its records, counted; empty while its state is not loaded. */

@@ -12,6 +12,8 @@ import io.ottla.coordinators.share.state.DeliveryState;
  * @param expired whether one of its deliveries has ended without a verdict, so that it may have crashed its worker
  * @param rejected whether a worker has rejected it
  * @param reason what that worker has said, while the dead letter waits
+ * @param behindKey whether a fetch has passed it, because it waits for an earlier record of its key
+ * @param letter says from which dead letter it was redriven; 0 if it was not
  */
 public record Standing(
         DeliveryState state,
@@ -22,7 +24,9 @@ public record Standing(
         long untilMs,
         boolean expired,
         boolean rejected,
-        String reason) {
+        String reason,
+        boolean behindKey,
+        long letter) {
     /** A record that was never delivered. */
     static final Standing NEW = of(DeliveryState.AVAILABLE, 0, 0);
 
@@ -34,6 +38,42 @@ public record Standing(
 
     /** In the place of a lease's number: the member's worker is one of HTTP, and gets no lease. */
     private static final long HTTP_LOCK = -2;
+
+    /** Of a record that waits for no key. {@link InFlight} keeps a record's letter through its changes. */
+    Standing(
+            DeliveryState state,
+            int deliveryCount,
+            int companions,
+            String holder,
+            long lease,
+            long untilMs,
+            boolean expired,
+            boolean rejected,
+            String reason) {
+        this(state, deliveryCount, companions, holder, lease, untilMs, expired, rejected, reason, false, 0);
+    }
+
+    Standing behindKey(boolean waits) {
+        return new Standing(
+                state, deliveryCount, companions, holder, lease, untilMs, expired, rejected, reason, waits, letter);
+    }
+
+    Standing redrivenFrom(long place) {
+        return place == letter
+                ? this
+                : new Standing(
+                        state,
+                        deliveryCount,
+                        companions,
+                        holder,
+                        lease,
+                        untilMs,
+                        expired,
+                        rejected,
+                        reason,
+                        behindKey,
+                        place);
+    }
 
     static Standing of(DeliveryState state, int deliveryCount, int companions) {
         return new Standing(state, deliveryCount, companions, "", 0, 0, false, false, "");
@@ -53,7 +93,7 @@ public record Standing(
 
     /** Whether it may be delivered now. */
     boolean isDue() {
-        return state == DeliveryState.AVAILABLE && untilMs == 0;
+        return state == DeliveryState.AVAILABLE && untilMs == 0 && !behindKey;
     }
 
     Standing acquired(Demand demand, long endMs, int together) {

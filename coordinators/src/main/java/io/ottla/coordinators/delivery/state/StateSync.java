@@ -40,6 +40,10 @@ final class StateSync {
         return ++version;
     }
 
+    long lastChange() {
+        return version;
+    }
+
     boolean isStored(long change) {
         return stored >= change;
     }

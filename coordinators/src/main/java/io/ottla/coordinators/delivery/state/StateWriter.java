@@ -7,6 +7,7 @@ import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredBatches;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.limits.conventions.HandledLetters;
 import java.util.List;
 
 /**
@@ -24,6 +25,7 @@ final class StateWriter {
     private long confirmed;
 
     private List<StateBatch> storedFailures;
+    private HandledLetters storedLetters;
 
     StateWriter(StoredState loaded, int leaderEpoch, long writer, StoredRecords form, InFlight records) {
         this.stateEpoch = loaded.stateEpoch();
@@ -32,15 +34,18 @@ final class StateWriter {
         this.form = form;
         this.records = records;
         storedFailures = failures(loaded.batches());
+        storedLetters = loaded.handled();
     }
 
     StateRequest.Write next(SharePartitionId id) {
         Runs runs = records.runs();
         List<StateBatch> batches = form.batches(confirmed > 0 ? runs.unstored() : runs.all());
         Revision revision = new Revision(writer, runs.changes() + 1);
+        HandledLetters handled =
+                confirmed > 0 && records.handled().equals(storedLetters) ? HandledLetters.NONE : records.handled();
         return new StateRequest.Write(
                 id,
-                new StoredState(stateEpoch, leaderEpoch, records.start(), batches, records.drops(), revision),
+                new StoredState(stateEpoch, leaderEpoch, records.start(), batches, records.drops(), revision, handled),
                 confirmed);
     }
 
@@ -54,7 +59,8 @@ final class StateWriter {
                                 : failures(write.state().batches())));
         storedFailures = failures(known.list());
         confirmed = write.state().revision().sequence();
-        records.runs().stored(write.state().revision().isOrdered() ? confirmed - 1 : Long.MAX_VALUE);
+        storedLetters = write.state().keeping(storedLetters).handled();
+        records.stored(write.state().revision().isOrdered() ? confirmed - 1 : Long.MAX_VALUE);
     }
 
     /** The coordinator has lost a write that it had confirmed. */

@@ -18,13 +18,14 @@ record StoredRecords(long wallAheadMs) {
     private static final long NEARLY_OVER_MS = 2_000;
 
     InFlight load(long startOffset, StoredState state, DeliveryRules rules, long nowMs) {
-        InFlight records = new InFlight(startOffset, state.drops());
+        InFlight records = new InFlight(startOffset, state.drops(), state.handled());
         for (StateBatch batch : state.batches()) {
             // A state from before level 5 does not say how the earlier deliveries have ended.
             boolean retried = batch.deliveryCount() > (batch.note().lease() > 0 ? 1 : 0);
             boolean open = !batch.state().isFinal() && batch.state() != DeliveryState.ARCHIVING;
             Standing standing = standing(batch, rules, nowMs)
-                    .expiredBefore(open && retried && !batch.note().onlyReleased());
+                    .expiredBefore(open && retried && !batch.note().onlyReleased())
+                    .redrivenFrom(batch.note().letter());
             records.change(batch.first(), batch.last(), _ -> standing);
         }
         return records;
@@ -53,8 +54,9 @@ record StoredRecords(long wallAheadMs) {
         List<StateBatch> batches = new ArrayList<>(runs.size());
         for (Run run : runs) {
             Standing standing = run.standing();
-            standing =
-                    standing.state() == DeliveryState.ACQUIRED && !standing.isLeased() ? standing.unused() : standing;
+            standing = standing.state() == DeliveryState.ACQUIRED && !standing.isLeased()
+                    ? standing.unused().redrivenFrom(standing.letter())
+                    : standing;
             batches.add(new StateBatch(
                     run.first(), run.last(), standing.state(), standing.deliveryCount(), note(standing)));
         }
@@ -63,12 +65,13 @@ record StoredRecords(long wallAheadMs) {
 
     private Note note(Standing standing) {
         boolean onlyReleased = standing.deliveryCount() > 0 && !standing.expired();
-        return standing.untilMs() == 0 && standing.reason().isEmpty() && !onlyReleased
+        return standing.untilMs() == 0 && standing.reason().isEmpty() && !onlyReleased && standing.letter() == 0
                 ? Note.NONE
                 : new Note(
                         standing.untilMs() == 0 ? 0 : standing.untilMs() + wallAheadMs,
                         standing.lease(),
                         standing.reason(),
-                        onlyReleased);
+                        onlyReleased,
+                        standing.letter());
     }
 }

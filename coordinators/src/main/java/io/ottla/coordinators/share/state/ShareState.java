@@ -112,7 +112,8 @@ public final class ShareState implements Entity {
                         state.startOffset(),
                         state.batches(),
                         state.drops(),
-                        revision),
+                        revision,
+                        state.handled()),
                 reply,
                 now);
     }
@@ -134,10 +135,11 @@ public final class ShareState implements Entity {
         state = state();
         long startOffset = Math.max(state.startOffset(), written.startOffset());
         StoredState next = new StoredState(
-                state.stateEpoch(),
-                state.leaderEpoch(),
-                startOffset,
-                StateBatches.combine(state.batches(), written.batches(), startOffset));
+                        state.stateEpoch(),
+                        state.leaderEpoch(),
+                        startOffset,
+                        StateBatches.combine(state.batches(), written.batches(), startOffset))
+                .keeping(state.handled());
         return next.equals(state) ? Outcome.answer(reply, StateAnswer.of(state)) : store(next, reply, now);
     }
 
@@ -172,7 +174,8 @@ public final class ShareState implements Entity {
         return out.build();
     }
 
-    private Outcome store(StoredState next, Reply<StateAnswer> reply, Moment now) {
+    private Outcome store(StoredState state, Reply<StateAnswer> reply, Moment now) {
+        StoredState next = state.keeping(head().handled());
         StateRecord.Snapshot snapshot = new StateRecord.Snapshot(
                 stored.map(before -> (before.number() + 1) & Integer.MAX_VALUE).orElse(0),
                 stored.map(StateRecord.Snapshot::createdMs).orElse(now.wallMs()),
@@ -204,7 +207,8 @@ public final class ShareState implements Entity {
             // caused.
             update.change().ifPresent(change -> {
                 updates = update.slot() + 1;
-                stored = stored.map(last -> withoutBatches(last, change));
+                stored = stored.map(
+                        last -> withoutBatches(last, change.keeping(last.state().handled())));
                 if (stored.isPresent()) {
                     batches.apply(change);
                 }

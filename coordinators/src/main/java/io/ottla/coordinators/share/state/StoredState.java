@@ -1,5 +1,6 @@
 package io.ottla.coordinators.share.state;
 
+import io.ottla.limits.conventions.HandledLetters;
 import io.ottla.storage.epoch.EpochStart;
 import java.util.List;
 
@@ -11,9 +12,16 @@ import java.util.List;
  * @param startOffset everything below it is done with; {@link #UNSET} until the reset policy has been applied
  * @param batches states from the start offset on; an offset without one has not been delivered
  * @param drops since the group began here, or was reset
+ * @param handled the dead letters that are redriven or dismissed. A write has none unless they have changed
  */
 public record StoredState(
-        int stateEpoch, int leaderEpoch, long startOffset, List<StateBatch> batches, Drops drops, Revision revision) {
+        int stateEpoch,
+        int leaderEpoch,
+        long startOffset,
+        List<StateBatch> batches,
+        Drops drops,
+        Revision revision,
+        HandledLetters handled) {
     /** An epoch or offset that is not known yet. */
     public static final int UNSET = -1;
 
@@ -22,12 +30,19 @@ public record StoredState(
 
     /** A state as the levels below 4 have it. */
     public StoredState(int stateEpoch, int leaderEpoch, long startOffset, List<StateBatch> batches) {
-        this(stateEpoch, leaderEpoch, startOffset, batches, Drops.NONE, Revision.NONE);
+        this(stateEpoch, leaderEpoch, startOffset, batches, Drops.NONE, Revision.NONE, HandledLetters.NONE);
     }
 
     /** This state with other batches. */
     public StoredState with(List<StateBatch> others) {
-        return new StoredState(stateEpoch, leaderEpoch, startOffset, List.copyOf(others), drops, revision);
+        return new StoredState(stateEpoch, leaderEpoch, startOffset, List.copyOf(others), drops, revision, handled);
+    }
+
+    /** This state with the handled letters of the one before it, unless it has its own. They outlast a reset. */
+    public StoredState keeping(HandledLetters before) {
+        return handled.books().isEmpty()
+                ? new StoredState(stateEpoch, leaderEpoch, startOffset, batches, drops, revision, before)
+                : this;
     }
 
     /**
@@ -49,7 +64,7 @@ public record StoredState(
                         batch.deliveryCount(),
                         batch.note()))
                 .toList();
-        return new StoredState(stateEpoch, leaderEpoch, Math.min(startOffset, end), kept, drops, revision);
+        return new StoredState(stateEpoch, leaderEpoch, Math.min(startOffset, end), kept, drops, revision, handled);
     }
 
     /** How many records from the start offset on are acknowledged or archived. */

@@ -27,7 +27,7 @@ class DeliveryTest {
                 new Acknowledgement(0, 1, AcknowledgementType.ACCEPT),
                 new Acknowledgement(2, 2, AcknowledgementType.RELEASE),
                 new Acknowledgement(3, 5, AcknowledgementType.REJECT));
-        assertThat(queue.tally()).isEqualTo(new DeliveryTally(2, 10, 3, 4, 0, 0, 0, 3));
+        assertThat(queue.tally()).isEqualTo(new DeliveryTally(2, 10, 3, 4, 0, 0, 0, 0, 3));
         assertThat(queue.fetch("b", 2, true)).containsExactly("2-2/2", "10-10/1");
 
         queue.say("b", 2, 2, AcknowledgementType.GAP);
@@ -118,7 +118,7 @@ class DeliveryTest {
         queue.deliverable = base -> base != 0 && base != 20;
 
         assertThat(queue.fetch("a", 20, false)).containsExactly("10-19/1", "30-39/1");
-        assertThat(queue.tally()).isEqualTo(new DeliveryTally(10, 40, 10, 20, 0, 0, 0, 3));
+        assertThat(queue.tally()).isEqualTo(new DeliveryTally(10, 40, 10, 20, 0, 0, 0, 0, 3));
     }
 
     @Test

@@ -10,10 +10,13 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
 import io.ottla.coordinators.share.state.TestState;
+import io.ottla.limits.conventions.HandledLetters;
+import io.ottla.limits.conventions.KeyWaits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -498,7 +501,9 @@ class LeasesTest {
             queue.say("java", Long.parseLong(range[0]), Long.parseLong(range[1]), AcknowledgementType.ACCEPT);
         }
 
-        assertThat(figures(0)).isEqualTo(new QueueFigures(0, 1, 1, 0, 0, -1, Drops.NONE, 0));
+        assertThat(figures(0))
+                .isEqualTo(new QueueFigures(
+                        0, 1, 1, 0, 0, -1, Drops.NONE, 0, HandledLetters.NONE, Optional.of(KeyWaits.NONE)));
         assertThat(queue.tally().runs()).isEqualTo(3);
     }
 
@@ -517,7 +522,18 @@ class LeasesTest {
         assertThat(out)
                 .allSatisfy(lease ->
                         assertThat(say(lease, Kind.RELEASE, 60_000, "")).isEqualTo(Status.TAKEN));
-        assertThat(figures(0)).isEqualTo(new QueueFigures(88_001, 0, 11_999, 0, 0, -1, Drops.NONE, 88_001));
+        assertThat(figures(0))
+                .isEqualTo(new QueueFigures(
+                        88_001,
+                        0,
+                        11_999,
+                        0,
+                        0,
+                        -1,
+                        Drops.NONE,
+                        88_001,
+                        HandledLetters.NONE,
+                        Optional.of(KeyWaits.NONE)));
         queue.pass(60_000);
         assertThat(queue.fetch(PROXY)).containsExactly("0-0/2");
     }
@@ -538,7 +554,8 @@ class LeasesTest {
                 new Acknowledgement(4, 4, AcknowledgementType.ACCEPT),
                 new Acknowledgement(5, 5, AcknowledgementType.RELEASE));
         queue.failOver();
-        QueueFigures expected = new QueueFigures(900, 1, 0, 2, 2, -1, new Drops(1, 1, 95), 0);
+        QueueFigures expected = new QueueFigures(
+                900, 1, 0, 2, 2, -1, new Drops(1, 1, 95), 0, HandledLetters.NONE, Optional.of(KeyWaits.NONE));
 
         assertThat(figures(100))
                 .as("before the share partition has seen the log start")

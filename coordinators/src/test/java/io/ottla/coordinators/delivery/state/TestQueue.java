@@ -3,9 +3,11 @@ package io.ottla.coordinators.delivery.state;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.TestState;
 import io.ottla.storage.epoch.EpochStart;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -22,6 +24,9 @@ final class TestQueue implements SharePartition.Host {
     int maxInFlight = 2_000;
     String deadLetterTopic = "";
     LongPredicate deliverable = offset -> true;
+    boolean byKey;
+    boolean heapHasRoom = true;
+    LongFunction<String> keys = _ -> null;
     int backoffMs;
     int httpBackoffMs;
     long writtenBatches;
@@ -47,7 +52,13 @@ final class TestQueue implements SharePartition.Host {
                 new LetterRules(deadLetterTopic, false, Optional.empty(), true),
                 backoffMs,
                 Math.max(backoffMs, httpBackoffMs),
-                MAX_BACKOFF_MS);
+                MAX_BACKOFF_MS,
+                byKey);
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return heapHasRoom;
     }
 
     @Override
@@ -99,7 +110,20 @@ final class TestQueue implements SharePartition.Host {
         return fetch(new Demand(member, maxRecords, exact));
     }
 
+    void readKeys() {
+        partition.scanKeys(logEnd).ifPresent(scan -> {
+            for (long offset = scan.nextOffset(); offset < logEnd; offset++) {
+                String key = keys.apply(offset);
+                boolean more = scan.note(offset, key == null ? null : key.getBytes(StandardCharsets.UTF_8));
+                if (!more || ((offset + 1) % batchRecords == 0 && !scan.wantsMore())) {
+                    return;
+                }
+            }
+        });
+    }
+
     List<String> fetch(Demand demand) {
+        readKeys();
         Optional<Selection> found = partition.select(demand, logEnd);
         if (found.isEmpty()) {
             return List.of();

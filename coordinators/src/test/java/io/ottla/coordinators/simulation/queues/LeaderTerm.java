@@ -17,11 +17,13 @@ import io.ottla.coordinators.delivery.state.SharePartition;
 import io.ottla.coordinators.delivery.state.StateCall;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
+import io.ottla.limits.conventions.LetterCall;
 import io.ottla.storage.epoch.EpochStart;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -61,7 +63,8 @@ final class LeaderTerm implements SharePartition.Host {
                 new LetterRules("", true, Optional.empty(), true),
                 20,
                 30,
-                50);
+                50,
+                world.isOrdered());
     }
 
     @Override
@@ -165,6 +168,12 @@ final class LeaderTerm implements SharePartition.Host {
 
     private Optional<Selection> select(Demand demand) {
         long end = leadership.log().highWatermark();
+        partition.scanKeys(end).ifPresent(scan -> {
+            for (long offset = scan.nextOffset(); offset < end && scan.wantsMore(); offset = scan.nextOffset()) {
+                OptionalInt key = world.keeps(QueueRule.READ_KEYS) ? QueueWorld.keyOf(offset) : OptionalInt.empty();
+                scan.note(offset, key.isEmpty() ? null : new byte[] {(byte) key.getAsInt()});
+            }
+        });
         Optional<Selection> found = partition.select(demand, end);
         found.ifPresent(selection -> {
             for (long base = selection.nextOffset(); base < end && !selection.isFull(); base += BATCH_RECORDS) {
@@ -176,6 +185,7 @@ final class LeaderTerm implements SharePartition.Host {
 
     private List<Acquired> acquire(String member, Selection selection) {
         List<Acquired> acquired = partition.acquire(selection, world.nowMs());
+        partition.skip(selection, world.nowMs());
         acquired.forEach(range -> LongStream.rangeClosed(range.first(), range.last())
                 .forEach(offset -> {
                     Lock before = locks.put(offset, new Lock(member, world.nowMs() + rules().lockMs()));
@@ -243,6 +253,22 @@ final class LeaderTerm implements SharePartition.Host {
             answered.accept(Optional.of(answer).filter(any -> receipt.error() == Errors.NONE));
         });
         tick();
+    }
+
+    /** Decides a call on a dead letter. {@code stored} gets the answer once it holds. */
+    void redrive(LetterCall call, Consumer<LetterCall.Answer> stored) {
+        if (partition.tally().isPresent()) {
+            CompletableFuture<Receipt> receipt = new CompletableFuture<>();
+            LetterCall.Answer answer = partition
+                    .redrive(List.of(call), 0, receipt::complete, world.nowMs())
+                    .getFirst();
+            receipt.thenAccept(done -> {
+                if (done.error() == Errors.NONE) {
+                    stored.accept(answer);
+                }
+            });
+            tick();
+        }
     }
 
     private boolean holds(String member, long offset) {

@@ -6,10 +6,11 @@ import io.ottla.coordinators.share.state.StoredState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/** What workers were told and have said, against which Q2, Q4 and Q5 are checked. */
+/** What workers were told and have said, against which Q2, Q4, Q5 and G7 are checked. */
 final class Promises {
     private final QueueWorld world;
     private final Set<Long> accepted = new HashSet<>();
@@ -17,6 +18,7 @@ final class Promises {
     private final Set<Long> storedFailures = new HashSet<>();
     private final Map<Long, Integer> answeredInEpoch = new HashMap<>();
     private final Map<Long, Integer> deliveredInEpoch = new HashMap<>();
+    private final Map<Long, Integer> overtakenInEpoch = new HashMap<>();
     private final Map<Long, Lease> leases = new HashMap<>();
     private final Set<Long> givenUp = new HashSet<>();
     private long checkedUpTo;
@@ -34,10 +36,14 @@ final class Promises {
     void letterCommitted(long offset) {
         check(storedFailures.contains(offset), "Q4: offset " + offset + " has a dead letter, but has not failed");
         letters.add(offset);
+        world.operator.letterCommitted(offset);
     }
 
     /** A leader has answered that this record is stored as accepted or rejected. No later leader may have delivered it. */
     void answered(long offset, int epoch) {
+        if (world.operator.hasChosen(offset)) {
+            return;
+        }
         answeredInEpoch.merge(offset, epoch, Math::min);
         check(
                 deliveredInEpoch.getOrDefault(offset, epoch) <= epoch,
@@ -47,9 +53,28 @@ final class Promises {
     /** A former leader that does not know of its successor may still deliver. */
     void delivered(long offset, int epoch) {
         deliveredInEpoch.merge(offset, epoch, Math::max);
+        world.operator.delivered(offset);
+        if (world.isOrdered()) {
+            QueueWorld.keyOf(offset).ifPresent(key -> inOrder(offset, key, epoch));
+        }
         check(
-                answeredInEpoch.getOrDefault(offset, Integer.MAX_VALUE) > epoch,
+                world.operator.hasChosen(offset) || answeredInEpoch.getOrDefault(offset, Integer.MAX_VALUE) > epoch,
                 "Q2: the acknowledged offset " + offset + " is delivered again");
+    }
+
+    /** Once a leader has delivered a record, neither it nor a later one delivers an earlier record of that key, but for a redrive. */
+    private void inOrder(long offset, int key, int epoch) {
+        long before = offset - 1;
+        while (before >= 0 && !QueueWorld.keyOf(before).equals(OptionalInt.of(key))) {
+            before--;
+        }
+        check(
+                before < 0 || accepted.contains(before) || letters.contains(before),
+                "G7: offset " + offset + " overtakes " + before);
+        overtakenInEpoch.merge(before, epoch, Math::min);
+        check(
+                world.operator.hasChosen(offset) || overtakenInEpoch.getOrDefault(offset, Integer.MAX_VALUE) > epoch,
+                "G7: offset " + offset + " comes after its successor");
     }
 
     /** A worker has sent a verdict that ends its lease, which may take effect at any time from now on. */

@@ -13,5 +13,9 @@ enum QueueRule {
     /** Q4: a failed record is archived when its dead letter is committed. */
     LETTER_FIRST,
     /** Q5: a lease is granted when it is stored. */
-    STORE_LEASES
+    STORE_LEASES,
+    /** Q7: a letter that is handled stays so. */
+    REMEMBER_LETTERS,
+    /** G7: a record waits for the earlier ones of its key. */
+    READ_KEYS
 }

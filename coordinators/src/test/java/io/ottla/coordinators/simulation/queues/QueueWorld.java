@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -30,11 +32,14 @@ final class QueueWorld implements Workload {
     final List<List<CoordinatorRecord>> decisions = new ArrayList<>();
 
     final Promises promises = new Promises(this);
+    final QueueOperator operator = new QueueOperator(this);
     private final Set<QueueRule> broken;
     private final Map<Integer, LeaderTerm> leaders = new TreeMap<>();
     private final Map<Integer, StateTerm> coordinators = new TreeMap<>();
     private Optional<SimulatedCluster> begun = Optional.empty();
     private boolean peace;
+    private boolean ordered;
+    private long redriven;
     private long produced;
     private long finished;
 
@@ -62,6 +67,20 @@ final class QueueWorld implements Workload {
         return IntStream.range(0, partitions()).anyMatch(cluster()::isExcused);
     }
 
+    long redriven() {
+        return redriven;
+    }
+
+    /** Whether the group keeps the order of keys. */
+    boolean isOrdered() {
+        return ordered;
+    }
+
+    /** Each fifth record has none. */
+    static OptionalInt keyOf(long offset) {
+        return offset % 5 == 0 ? OptionalInt.empty() : OptionalInt.of(new SplittableRandom(offset).nextInt(12));
+    }
+
     long finished() {
         return finished;
     }
@@ -79,6 +98,8 @@ final class QueueWorld implements Workload {
     @Override
     public void begin(SimulatedCluster cluster) {
         begun = Optional.of(cluster);
+        ordered = cluster.random().nextBoolean();
+        operator.act();
         IntStream.range(0, 4).forEach(number -> new QueueWorker(this, "worker-" + number).fetch());
     }
 
@@ -151,6 +172,7 @@ final class QueueWorld implements Workload {
             assertThat(stored.startOffset())
                     .as("Q3: the start offset in " + stored)
                     .isEqualTo(finished);
+            redriven = operator.check();
         }
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Q1 to Q5, whatever happens to nodes, network and workers. {@code make simulate SEEDS=n} runs more, {@code -Dottla.seed=s} one again. */
+/** Q1 to Q5, Q7 and G7, whatever happens to nodes, network and workers. {@code make simulate SEEDS=n} runs more, {@code -Dottla.seed=s} one again. */
 @Tag("seeded")
 @Tag("part:queues")
 class QueuesOnClusterSimulation {
@@ -22,7 +22,7 @@ class QueuesOnClusterSimulation {
     @Test
     void everyRecordIsAcceptedOrBecomesADeadLetter() {
         assertThat(Seeds.of(USUALLY).map(seed -> run(seed, Set.of())).sum())
-                .as("records finished")
+                .as("records finished and redriven")
                 .isPositive();
     }
 
@@ -36,6 +36,8 @@ class QueuesOnClusterSimulation {
             case LOCKS_END -> "Q3";
             case LETTER_FIRST -> "Q4";
             case STORE_LEASES -> "Q5";
+            case REMEMBER_LETTERS -> "Q7";
+            case READ_KEYS -> "G7";
         };
         assertThatThrownBy(() -> LongStream.range(0, SEEDS_TO_NOTICE).forEach(seed -> run(seed, Set.of(rule))))
                 .hasMessageContaining(invariant);
@@ -44,6 +46,6 @@ class QueuesOnClusterSimulation {
     private static long run(long seed, Set<QueueRule> broken) {
         QueueWorld world = new QueueWorld(broken);
         ClusterSimulator.run(seed, world);
-        return world.finished();
+        return Math.min(world.finished(), world.redriven());
     }
 }

@@ -4,6 +4,7 @@ import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.admin.group.QueueCounts;
+import io.ottla.limits.conventions.KeyWaits;
 import io.ottla.limits.conventions.LetterTopic;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
@@ -99,5 +100,14 @@ record QueueDescription(ClusterAccess cluster, CallPool pool) {
                 .put("rejected", counts.dropped().rejected())
                 .put("delivery_limit", counts.dropped().deliveryLimit())
                 .put("retention", counts.dropped().retention());
+        KeyWaits waits = counts.keyWaits();
+        target.put("dead_letters", counts.deadLetters()).put("waiting_for_key", waits == null ? null : waits.jobs());
+        ArrayNode keys = target.putArray("blocking_keys");
+        Objects.requireNonNullElse(waits, KeyWaits.NONE)
+                .keys()
+                .forEach(key -> keys.addObject()
+                        .put("key", key.key())
+                        .put("jobs", key.jobs())
+                        .put("offset", key.offset()));
     }
 }

@@ -3,16 +3,25 @@ package io.ottla.admin.group;
 import io.ottla.clients.BrokerConnection;
 import io.ottla.clients.BrokerConnections;
 import io.ottla.clients.ClusterClients;
+import io.ottla.limits.conventions.HandledLetters;
+import io.ottla.limits.conventions.KeyWaits;
 import io.ottla.limits.conventions.OwnField;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -29,7 +38,9 @@ import org.jspecify.annotations.Nullable;
  * The jobs of a queue, or of one of its partitions, as their leaders count them.
  *
  * @param waiting how many may be delivered now
- * @param heldBack how many of those are not delivered, because too many others are delayed or in flight
+ * @param heldBack how many of those are not delivered, because too many others are delayed or in flight, or wait for their keys
+ * @param keyWaits those of the waiting ones that wait for an earlier job of their key; null while that is unknown
+ * @param deadLetters those that are neither redriven nor dismissed; null while they are being counted
  * @param oldestAgeMs of the oldest that is waiting, held or delayed; null without one, or while it cannot be read
  */
 public record QueueCounts(
@@ -39,8 +50,11 @@ public record QueueCounts(
         long delayed,
         long deadLettersWaiting,
         @Nullable Long oldestAgeMs,
-        QueueCounts.Dropped dropped) {
+        QueueCounts.Dropped dropped,
+        @Nullable KeyWaits keyWaits,
+        @Nullable Long deadLetters) {
     private static final int TIMEOUT_MS = 10_000;
+    private static final int NUMBERS = 11;
 
     /** The records that have ended without being accepted, since the group began or was reset. */
     public record Dropped(long rejected, long deliveryLimit, long retention) {}
@@ -75,7 +89,19 @@ public record QueueCounts(
                         parts.stream()
                                 .mapToLong(one -> one.dropped.deliveryLimit)
                                 .sum(),
-                        parts.stream().mapToLong(one -> one.dropped.retention).sum()));
+                        parts.stream().mapToLong(one -> one.dropped.retention).sum()),
+                known(parts, QueueCounts::keyWaits).map(KeyWaits::sum).orElse(null),
+                known(parts, QueueCounts::deadLetters)
+                        .map(all -> all.stream().reduce(0L, Long::sum))
+                        .orElse(null));
+    }
+
+    private static <T> Optional<List<T>> known(
+            Collection<QueueCounts> parts, Function<QueueCounts, @Nullable T> figure) {
+        List<T> found = parts.stream()
+                .flatMap(part -> Stream.ofNullable(figure.apply(part)))
+                .toList();
+        return found.size() == parts.size() ? Optional.of(found) : Optional.empty();
     }
 
     /**
@@ -84,6 +110,12 @@ public record QueueCounts(
      * @throws KafkaException if the cluster refuses, or does not answer
      */
     public static List<Partition> read(ClusterClients clients, String clientId, String group) {
+        return read(clients, clientId, group, (_, _) -> {});
+    }
+
+    /** The same, and {@code handled} is told the handled dead letters of each partition that has counts. */
+    static List<Partition> read(
+            ClusterClients clients, String clientId, String group, BiConsumer<TopicPartition, HandledLetters> handled) {
         try (BrokerConnections connections = clients.connections(clientId)) {
             var find = new FindCoordinatorRequestData()
                     .setKeyType(FindCoordinatorRequest.CoordinatorType.GROUP.id())
@@ -97,7 +129,7 @@ public record QueueCounts(
                     .get(0);
             require(coordinator.errorCode(), coordinator.errorMessage());
             var request = new DescribeShareGroupOffsetsRequestData()
-                    .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
+                    .setGroups(List.of(OwnField.put(new DescribeShareGroupOffsetsRequestGroup(), (byte) 1)
                             .setGroupId(group)
                             .setTopics(null)));
             var answer = ask(
@@ -117,16 +149,23 @@ public record QueueCounts(
                                 topic.topicName(),
                                 one.partitionIndex(),
                                 one.startOffset(),
-                                OwnField.of(one, 0).map(QueueCounts::parse).orElse(null)));
+                                OwnField.of(one, 0)
+                                        .map(in -> parse(
+                                                in,
+                                                letters -> handled.accept(
+                                                        new TopicPartition(topic.topicName(), one.partitionIndex()),
+                                                        letters)))
+                                        .orElse(null)));
                     }));
             partitions.sort(Comparator.comparing(Partition::topic).thenComparingInt(Partition::partition));
             return partitions;
         }
     }
 
-    private static QueueCounts parse(ByteBuffer in) {
-        long[] numbers = new long[in.remaining() / Long.BYTES];
-        in.asLongBuffer().get(numbers);
+    private static QueueCounts parse(ByteBuffer in, Consumer<HandledLetters> handled) {
+        long[] numbers = new long[Math.min(NUMBERS, in.remaining() / Long.BYTES)];
+        Arrays.setAll(numbers, _ -> in.getLong());
+        handled.accept(in.hasRemaining() ? HandledLetters.read(in) : HandledLetters.NONE);
         return new QueueCounts(
                 numbers[0],
                 numbers.length > 9 ? numbers[9] : 0,
@@ -134,10 +173,12 @@ public record QueueCounts(
                 numbers[2],
                 numbers[3],
                 numbers[5] < 0 ? null : numbers[5],
-                new Dropped(numbers[6], numbers[7], numbers[8]));
+                new Dropped(numbers[6], numbers[7], numbers[8]),
+                in.hasRemaining() ? KeyWaits.read(in) : null,
+                numbers.length < NUMBERS || numbers[10] < 0 ? null : numbers[10]);
     }
 
-    private static <T extends AbstractResponse> T ask(
+    static <T extends AbstractResponse> T ask(
             BrokerConnections connections,
             BrokerConnection connection,
             AbstractRequest.Builder<?> request,
@@ -154,7 +195,7 @@ public record QueueCounts(
         return answer.join();
     }
 
-    private static void require(short errorCode, @Nullable String message) {
+    static void require(short errorCode, @Nullable String message) {
         if (errorCode != Errors.NONE.code()) {
             throw Errors.forCode(errorCode).exception(message);
         }

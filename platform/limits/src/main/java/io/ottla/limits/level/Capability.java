@@ -23,9 +23,10 @@ public enum Capability {
     STRICTER_CONTRACTS(6),
     /** Controllers note that the cluster runs, and a start skips ids by the time since. Older versions note nothing. */
     SAFE_STARTS(6),
-
     /** Records wait for their time in a topic of their own. Older versions would store them unchecked, and deliver none. */
-    SCHEDULED_RECORDS(6);
+    SCHEDULED_RECORDS(6),
+    /** A queue keeps the order of keys, and its state has redriven jobs. Older versions keep no order, and cannot read that state. */
+    ORDERED_QUEUES(6);
 
     /** The level of a new cluster, and the highest that this version reads. */
     public static final int NEWEST_LEVEL = 6;
@@ -42,6 +43,12 @@ public enum Capability {
     /** The lowest level that allows it. */
     public int level() {
         return level;
+    }
+
+    /** The refusal of something that needs it, in a cluster of a lower level. */
+    public String neededBy(String what) {
+        return what + " needs level " + level
+                + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
     }
 
     /** Whether a cluster of this level has it, or a process that reads up to this level. */

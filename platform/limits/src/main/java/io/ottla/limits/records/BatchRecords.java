@@ -98,6 +98,15 @@ public final class BatchRecords implements AutoCloseable {
         return bytes > limitBytes ? 0 : bytes;
     }
 
+    /** Reads the beginning of the current record's key, in the place of {@link #read}. */
+    public byte @Nullable [] key(int maxBytes) {
+        try {
+            return field(maxBytes);
+        } catch (IOException malformed) {
+            throw invalid(malformed);
+        }
+    }
+
     /**
      * Reads the current record, once.
      *
@@ -154,6 +163,10 @@ public final class BatchRecords implements AutoCloseable {
     }
 
     private byte @Nullable [] field() throws IOException {
+        return field(Integer.MAX_VALUE);
+    }
+
+    private byte @Nullable [] field(int maxBytes) throws IOException {
         long length = number();
         if (length < 0) {
             return null;
@@ -161,11 +174,11 @@ public final class BatchRecords implements AutoCloseable {
         if (length > bytesLeft) {
             throw new IOException("a field is longer than its record");
         }
-        byte[] field = new byte[(int) length];
-        if (plain.readNBytes(field, 0, field.length) < length) {
+        byte[] field = new byte[(int) Math.min(length, maxBytes)];
+        if (plain.readNBytes(field, 0, field.length) < field.length) {
             throw new EOFException("the batch ends within it");
         }
-        bytesLeft -= length;
+        bytesLeft -= field.length;
         return field;
     }
 

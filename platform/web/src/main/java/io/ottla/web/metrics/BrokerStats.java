@@ -339,6 +339,13 @@ public interface BrokerStats {
      *
      * @param oldestAgeMs 0 without an unfinished record; empty while it cannot be read
      * @param dropped those that have ended without being accepted, by cause
+     * @param deadLetters those that are neither redriven nor dismissed; empty while they are being counted
      */
-    record Jobs(long waiting, long held, long delayed, OptionalLong oldestAgeMs, Map<String, Long> dropped) {}
+    record Jobs(
+            long waiting,
+            long held,
+            long delayed,
+            OptionalLong oldestAgeMs,
+            Map<String, Long> dropped,
+            Optional<Long> deadLetters) {}
 }

@@ -47,15 +47,22 @@ record GroupFamilies(Groups groups, SeriesLimits limits, Omissions omissions) {
         Map<Labels, Jobs> queues = new LinkedHashMap<>();
         Map<Labels, Long> ages = new LinkedHashMap<>();
         Map<Labels, Long> dropped = new LinkedHashMap<>();
+        Map<Labels, Long> letters = new LinkedHashMap<>();
         offsets.forEach((labels, offset) -> offset.jobs().ifPresent(jobs -> {
             queues.put(labels, jobs);
             jobs.oldestAgeMs().ifPresent(ms -> ages.put(labels, ms));
+            jobs.deadLetters().ifPresent(open -> letters.put(labels, open));
             jobs.dropped().forEach((cause, count) -> dropped.put(labels.add("cause", cause), count));
         }));
         families.gauge(QUEUE + "waiting", "Jobs that may be delivered now", queues, Jobs::waiting)
                 .gauge(QUEUE + "held", "Jobs that workers hold", queues, Jobs::held)
                 .gauge(QUEUE + "delayed", "Jobs that wait for their next delivery", queues, Jobs::delayed)
                 .gauge(QUEUE + "oldest_age_seconds", "Age of the oldest unfinished job", ages, ms -> ms / 1000.0)
+                .gauge(
+                        "ottla_queue_dead_letters",
+                        "Dead letters that are neither redriven nor dismissed",
+                        letters,
+                        Long::doubleValue)
                 .counter(QUEUE + "dropped", "Jobs that have ended without being accepted", dropped, Long::doubleValue);
     }
 

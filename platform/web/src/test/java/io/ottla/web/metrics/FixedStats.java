@@ -152,7 +152,8 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
                                 1,
                                 2,
                                 OptionalLong.of(20),
-                                Optional.of(new Jobs(11, 4, 5, OptionalLong.of(1_500), Map.of("rejected", 7L))))));
+                                Optional.of(new Jobs(
+                                        11, 4, 5, OptionalLong.of(1_500), Map.of("rejected", 7L), Optional.of(3L))))));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.ottla.protocol.api.config;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.GroupSettings;
 import io.ottla.actors.config.LoggerLevels;
 import io.ottla.actors.config.alter.AlterationResult;
 import io.ottla.actors.config.alter.ConfigAlteration;
@@ -8,6 +9,7 @@ import io.ottla.actors.config.alter.ConfigOperation;
 import io.ottla.actors.config.alter.LoggerAlteration;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.limits.level.Capability;
 import io.ottla.protocol.api.ContractRules;
 import io.ottla.protocol.api.Repeated;
 import io.ottla.protocol.api.TopicPolicy;
@@ -86,6 +88,15 @@ final class ConfigDecision {
                             .ofSettings(resource.name(), valid.changes())
                             .map(words -> new AlterationResult.Refused(Errors.POLICY_VIOLATION, words)))
                     .orElse(result);
+        }
+        if (resource.type() == ConfigResource.Type.GROUP
+                && result instanceof AlterationResult.Accepted valid
+                && valid.changes()
+                        .getOrDefault(GroupSettings.ORDER, Optional.empty())
+                        .isPresent()
+                && !image.allows(Capability.ORDERED_QUEUES)) {
+            return new AlterationResult.Refused(
+                    Errors.INVALID_CONFIG, Capability.ORDERED_QUEUES.neededBy(GroupSettings.ORDER));
         }
         return result;
     }

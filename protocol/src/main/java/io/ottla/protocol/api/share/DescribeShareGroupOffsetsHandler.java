@@ -4,6 +4,7 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.group.state.ShareGroupCommand;
 import io.ottla.coordinators.group.state.consumer.GroupError;
+import io.ottla.limits.conventions.OwnField;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
@@ -41,7 +42,8 @@ final class DescribeShareGroupOffsetsHandler
         for (var asked : request.groups()) {
             var group = new DescribeShareGroupOffsetsResponseGroup().setGroupId(asked.groupId());
             response.groups().add(group);
-            ShareOffsetsOfGroup offsets = new ShareOffsetsOfGroup(cluster, group, countdown::came);
+            ShareOffsetsOfGroup offsets = new ShareOffsetsOfGroup(
+                    cluster, group, OwnField.of(asked, 1).isPresent(), countdown::came);
             Optional<GroupError> refusal = ShareAccess.refusal(cluster, Operation.DESCRIBE, asked.groupId());
             if (refusal.isPresent()) {
                 offsets.refuse(refusal.get());

@@ -9,6 +9,8 @@ import io.ottla.coordinators.delivery.ShareSession;
 import io.ottla.coordinators.delivery.state.Receipt;
 import io.ottla.coordinators.group.state.consumer.GroupError;
 import io.ottla.coordinators.share.state.SharePartitionId;
+import io.ottla.limits.conventions.HandledLetters;
+import io.ottla.limits.conventions.LetterCall;
 import io.ottla.limits.conventions.OwnField;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
@@ -62,6 +64,12 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
             new LeaseExchange(cluster, context.caller().principal().toString(), request).start(reply);
             return;
         }
+        Optional<ByteBuffer> letters = OwnField.of(request, 1).filter(field -> field.get() == LetterCall.TAG);
+        if (refusal.isEmpty() && letters.isPresent()) {
+            new RedriveExchange(cluster, context.caller().principal().toString(), named(request))
+                    .start(letters.get(), reply);
+            return;
+        }
         broker.shares().counters().add(ShareCounters.Event.ACKNOWLEDGE, 1);
         Errors error;
         if (refusal.isPresent()) {
@@ -83,23 +91,39 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
         }
     }
 
-    /** Another node asks for a share partition's figures, or reminds this one of dead letters and leases. */
+    /** Another node asks for a share partition's figures or for dead letters, or reminds this one of letters and leases. */
     private void answerNode(ShareAcknowledgeRequestData request, Reply<ShareAcknowledgeResponseData> reply) {
-        List<SharePartitionId> named = request.topics().stream()
-                .flatMap(topic -> topic.partitions().stream()
-                        .map(one -> new SharePartitionId(request.groupId(), topic.topicId(), one.partitionIndex())))
-                .toList();
+        List<SharePartitionId> named = named(request);
         ShareAcknowledgeResponseData response = new ShareAcknowledgeResponseData();
         Optional<ByteBuffer> question = OwnField.of(request, 2).filter(field -> field.get() == ShareTags.FIGURES);
+        Optional<ByteBuffer> letters =
+                OwnField.of(request, 1 + Long.BYTES).filter(field -> field.get() == ShareTags.READ_LETTERS);
         if (question.isPresent() && named.size() == 1) {
+            ByteBuffer flags = question.get();
             broker.shares()
-                    .figuresHere(named.get(0), question.get().get() != 0)
-                    .thenAccept(figures -> reply.complete(
-                            figures.map(found -> ShareTags.put(response, found)).orElse(response)));
+                    .figuresHere(named.get(0), flags.get() != 0, flags.hasRemaining() && flags.get() != 0)
+                    .thenAccept(figures -> reply.complete(figures.map(found -> ShareTags.put(response, found, -1))
+                            .orElse(response)));
+        } else if (letters.isPresent() && named.size() == 1) {
+            var _ = broker.shares()
+                    .letterLog()
+                    .readHere(
+                            new HandledLetters.Source(
+                                    named.get(0).topicId(), named.get(0).partition()),
+                            letters.get().getLong())
+                    .whenComplete((chunk, failure) ->
+                            reply.complete(failure == null ? ShareTags.put(response, chunk) : response));
         } else {
             named.forEach(broker.shares()::resume);
             reply.complete(response);
         }
+    }
+
+    private static List<SharePartitionId> named(ShareAcknowledgeRequestData request) {
+        return request.topics().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .map(one -> new SharePartitionId(request.groupId(), topic.topicId(), one.partitionIndex())))
+                .toList();
     }
 
     /** No client sends a request without a member and a session. */

@@ -1,9 +1,12 @@
 package io.ottla.protocol.api.share;
 
+import io.ottla.actors.access.Operation;
+import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
+import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.group.state.assignor.PartitionSet;
 import io.ottla.coordinators.group.state.consumer.GroupError;
 import io.ottla.coordinators.group.state.share.ShareGroupDescription;
@@ -24,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseGroup;
@@ -39,6 +43,7 @@ final class ShareOffsetsOfGroup {
     private final ClusterView cluster;
     private final Broker broker;
     private final DescribeShareGroupOffsetsResponseGroup group;
+    private final boolean inDetail;
     private final Runnable done;
     private final List<Wanted> wanted = new ArrayList<>();
     private PartitionSet added = PartitionSet.EMPTY;
@@ -49,7 +54,10 @@ final class ShareOffsetsOfGroup {
             int leader,
             DescribeShareGroupOffsetsResponsePartition answer) {}
 
-    ShareOffsetsOfGroup(ClusterView cluster, DescribeShareGroupOffsetsResponseGroup group, Runnable done) {
+    /** With {@code inDetail}, the figures have the keys that jobs wait for, and the open dead letters. */
+    ShareOffsetsOfGroup(
+            ClusterView cluster, DescribeShareGroupOffsetsResponseGroup group, boolean inDetail, Runnable done) {
+        this.inDetail = inDetail;
         this.cluster = cluster;
         this.broker = cluster.broker();
         this.group = group;
@@ -125,7 +133,13 @@ final class ShareOffsetsOfGroup {
                     }
                 }))
                 .thenCompose(filled -> CompletableFuture.allOf(
-                        wanted.stream().map(this::addFigures).toArray(CompletableFuture<?>[]::new)))
+                        wanted.stream()
+                                .collect(Collectors.groupingBy(
+                                        one -> one.partition().topic()))
+                                .entrySet()
+                                .stream()
+                                .map(topic -> addFigures(topic.getKey(), topic.getValue()))
+                                .toArray(CompletableFuture<?>[]::new)))
                 .whenComplete((_, failure) -> {
                     if (failure == null) {
                         done.run();
@@ -143,19 +157,38 @@ final class ShareOffsetsOfGroup {
         return states;
     }
 
+    private CompletableFuture<?> addFigures(String topic, List<Wanted> partitions) {
+        Map<Integer, QueueFigures> found = new ConcurrentHashMap<>();
+        // A key is a part of a record.
+        boolean showsKeys = inDetail && cluster.allows(Operation.READ, Resource.topic(topic));
+        return CompletableFuture.allOf(partitions.stream()
+                        .map(one -> figures(one)
+                                .thenAccept(figures -> figures.ifPresent(known ->
+                                        found.put(one.id().partition(), showsKeys ? known : known.withoutKeyNames()))))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenCompose(_ -> inDetail
+                        ? broker.shares().letterDepths().of(group.groupId(), topic, found)
+                        : CompletableFuture.completedFuture(Map.<Integer, Long>of()))
+                .thenAccept(letters -> partitions.forEach(one -> Optional.ofNullable(
+                                found.get(one.id().partition()))
+                        .ifPresent(figures -> ShareTags.put(
+                                        one.answer(),
+                                        figures,
+                                        letters.getOrDefault(one.id().partition(), -1L))
+                                .setLag(figures.lag())
+                                .setStartOffset(Math.max(0, one.answer().startOffset())))));
+    }
+
     /** The leader counts, because it knows what retention has removed. */
-    private CompletableFuture<?> addFigures(Wanted one) {
+    private CompletableFuture<Optional<QueueFigures>> figures(Wanted one) {
         boolean isAdded = added.contains(one.id().topicId(), one.id().partition());
         if (isAdded) {
             one.answer().setStartOffset(Math.max(0, one.answer().startOffset()));
         }
         return broker.shares()
-                .figures(one.id(), isAdded)
+                .figures(one.id(), isAdded, inDetail)
                 .toCompletableFuture()
-                .completeOnTimeout(Optional.empty(), LEADER_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .thenAccept(found -> found.ifPresent(figures -> ShareTags.put(one.answer(), figures)
-                        .setLag(figures.lag())
-                        .setStartOffset(Math.max(0, one.answer().startOffset()))));
+                .completeOnTimeout(Optional.empty(), LEADER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
 
     /** A partition whose leader does not answer has a start offset, and no lag. */

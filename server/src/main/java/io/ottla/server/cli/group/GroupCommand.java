@@ -8,7 +8,8 @@ import picocli.CommandLine.Command;
 /** The parent of the {@code group} commands. */
 @Command(
         name = "group",
-        description = "List, describe, delete and reset consumer groups, share groups and streams groups.")
+        description =
+                "List, describe, delete and reset consumer groups, share groups and streams groups; redrive dead letters.")
 public final class GroupCommand extends CommandGroup {
     public static CommandLine tree(Console console) {
         return new CommandLine(new GroupCommand())
@@ -16,6 +17,7 @@ public final class GroupCommand extends CommandGroup {
                 .addSubcommand(new GroupDescribeCommand(console))
                 .addSubcommand(new GroupDeleteCommand(console))
                 .addSubcommand(new GroupDeleteOffsetsCommand(console))
+                .addSubcommand(new GroupRedriveCommand(console))
                 .addSubcommand(new GroupResetCommand(console))
                 .addSubcommand(new GroupUndoCommand(console));
     }

@@ -11,7 +11,6 @@ import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -68,8 +67,7 @@ final class GroupDescribeCommand implements Callable<Integer> {
     }
 
     private List<QueueCounts.Partition> jobs(String group) {
-        Map<String, Object> settings = cluster.clientSettings(Map.of());
-        try (ClusterClients clients = new ClusterClients(String.valueOf(settings.get("bootstrap.servers")), settings)) {
+        try (ClusterClients clients = Groups.clients(cluster)) {
             return QueueCounts.read(clients, "ottla-cli", group);
         } catch (KafkaException failure) {
             console.err().println("The counts of jobs are unknown: " + failure.getMessage());

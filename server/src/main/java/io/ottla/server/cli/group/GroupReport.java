@@ -6,6 +6,7 @@ import io.ottla.admin.group.GroupPositions;
 import io.ottla.admin.group.PartitionLag;
 import io.ottla.admin.group.QueueCounts;
 import io.ottla.admin.topic.DeadLetterTopic;
+import io.ottla.limits.conventions.KeyWaits;
 import io.ottla.server.cli.group.DeliveryOptions.Deliveries;
 import io.ottla.server.cli.output.Table;
 import io.ottla.server.cli.output.Words;
@@ -144,7 +145,8 @@ record GroupReport(
         return counts.waiting() + " waiting"
                 + (counts.heldBack() == 0
                         ? ""
-                        : " (" + counts.heldBack() + " held back, because too many are delayed or in flight)")
+                        : " (" + counts.heldBack()
+                                + " held back, because too many are delayed, in flight or behind their keys)")
                 + ", " + counts.held() + " held, " + counts.delayed() + " delayed"
                 + (ageMs == null ? "" : ", the oldest for " + Words.seconds(ageMs / 1000.0))
                 + "; dropped: " + dropped.rejected() + " rejected, " + dropped.deliveryLimit()
@@ -182,7 +184,21 @@ record GroupReport(
                             ? "which is missing or cannot be read"
                             : records + (records == 1 ? " record" : " records")));
         }
-        jobs.forEach((topic, counts) -> out.println("Jobs of " + topic + ": " + words(counts)));
+        jobs.forEach((topic, counts) -> {
+            out.println("Jobs of " + topic + ": " + words(counts));
+            KeyWaits waits = counts.keyWaits();
+            if (waits != null && waits.jobs() > 0) {
+                out.println("Waiting for their key: " + waits.jobs()
+                        + waits.keys().stream()
+                                .map(key -> "; " + key.jobs() + " behind '" + key.key() + "' at offset " + key.offset())
+                                .collect(Collectors.joining()));
+            }
+            Long letters = counts.deadLetters();
+            if (letters == null || letters > 0) {
+                out.println("Open dead letters of " + topic + ": " + Objects.requireNonNullElse(letters, "unknown")
+                        + "; 'ottla group redrive' lists them");
+            }
+        });
     }
 
     private boolean is(GroupType kind) {

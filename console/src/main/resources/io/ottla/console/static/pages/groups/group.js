@@ -6,6 +6,7 @@ import { h } from '../../core/view.js';
 import { deleteGroup, deleteOffsets } from './deletions.js';
 import { lagColumn, lagView } from './lag.js';
 import { deliveryColumns, queueFigures, queueNotices, stalls } from './queue.js';
+import { handleDeadLetters } from './redrive.js';
 import { resetOffsets, undoButton } from './reset.js';
 import { groupTopology } from '../streams/group-topology.js';
 import {
@@ -126,6 +127,7 @@ export function GroupPage({ name, query }) {
     pageHeader(
       name,
       type && (KINDS[type] ?? 'Consumer group'),
+      shared && result.data.may_reset && button('Dead letters', () => handleDeadLetters(name)),
       result.data?.may_reset && [undoButton(name), primaryButton('Reset offsets', reset)],
       result.data && menu(mayDelete && dangerButton('Delete group', () => deleteGroup(name, result.data.topics))),
     ),

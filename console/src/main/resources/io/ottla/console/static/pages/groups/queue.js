@@ -4,6 +4,7 @@ import { linkTo, notice } from '../../widgets/blocks.js';
 import { column } from '../../widgets/table.js';
 
 const MAX_STALLS = 3;
+const MAX_KEYS = 3;
 
 const letterTopics = (deliveries) => [deliveries?.dead_letters ?? [], deliveries?.own_dead_letters ?? []].flat();
 
@@ -26,14 +27,29 @@ export function deliveryColumns(deliveries) {
   ];
 }
 
+const leaderCounts = (deliveries) => (deliveries?.jobs ?? []).filter((row) => row.start_offset >= 0).map((row) => row.counts);
+
+/** Null unless every partition has the figure. */
+function sumOfAll(all, value) {
+  const figures = all.map((counts) => (counts ? value(counts) : null));
+  return figures.length === 0 || figures.some((one) => one == null) ? null : figures.reduce((sum, one) => sum + one);
+}
+
+function keyWaits(all) {
+  const jobs = sumOfAll(all, (counts) => counts.key_waits?.jobs);
+  const keys = all.flatMap((counts) => counts.key_waits?.keys ?? []).sort((one, other) => other.jobs - one.jobs);
+  const named = keys.slice(0, MAX_KEYS).map((one) => `${formatCount(one.jobs)} behind ${one.key}`);
+  return jobs === 0 ? {} : { 'Waiting for their key': [formatCount(jobs), h('small', null, ' ', named.join(', '))] };
+}
+
 function deadLetters(deliveries) {
   const found = letterTopics(deliveries);
   if (found.length === 0) return deliveries ? 'no topic' : '–';
   const waiting = deliveries.data.reduce((sum, row) => sum + row.dead_letters_waiting, 0);
   const links = found.flatMap(({ topic }, index) => [index > 0 && ', ', linkTo('topics', topic)]);
   return [
-    found.some(({ records }) => records == null) ? '–' : formatCount(found.reduce((sum, one) => sum + one.records, 0)),
-    h('small', null, ' in ', ...links, waiting > 0 && `, ${formatCount(waiting)} waiting`),
+    formatCount(sumOfAll(leaderCounts(deliveries), (counts) => counts.dead_letters)),
+    h('small', null, ' open, in ', ...links, waiting > 0 && `, ${formatCount(waiting)} waiting`),
   ];
 }
 
@@ -41,9 +57,9 @@ const CAUSES = { rejected: 'rejected', delivery_limit: 'at the delivery limit', 
 
 /** The leaders' counts; none unless every partition in which the group has begun has them. */
 function jobFigures(deliveries) {
-  const all = (deliveries?.jobs ?? []).filter((row) => row.start_offset >= 0).map((row) => row.counts);
+  const all = leaderCounts(deliveries);
   if (all.length === 0 || all.includes(null)) return {};
-  const sum = (value) => all.reduce((total, counts) => total + value(counts), 0);
+  const sum = (value) => sumOfAll(all, value);
   const dropped = Object.entries(CAUSES)
     .map(([cause, words]) => [sum((counts) => counts.dropped[cause]), words])
     .filter(([number]) => number > 0);
@@ -51,8 +67,9 @@ function jobFigures(deliveries) {
   return {
     Waiting: [
       formatCount(sum((counts) => counts.waiting)),
-      heldBack > 0 && h('small', null, ` ${formatCount(heldBack)} held back: too many are delayed or in flight`),
+      heldBack > 0 && h('small', null, ` ${formatCount(heldBack)} held back by a limit`),
     ],
+    ...keyWaits(all),
     Held: formatCount(sum((counts) => counts.held)),
     Delayed: formatCount(sum((counts) => counts.delayed)),
     'Oldest job': formatDuration(all.reduce((most, counts) => Math.max(most, counts.oldest_age_ms ?? 0), 0) || null),
