@@ -126,6 +126,23 @@ groups:
         expr: sum by (job, consumergroup, topic, cause) (increase(ottla_queue_jobs_dropped_total{job="ottla"}[10m])) > 0
         labels: {severity: warning}
         annotations: {summary: 'The share group {{ $labels.consumergroup }} has dropped jobs of {{ $labels.topic }}: {{ $labels.cause }}'}
+      - alert: OttlaDeadLetters
+        expr: sum by (job, consumergroup, topic) (ottla_queue_dead_letters{job="ottla"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: 'The share group {{ $labels.consumergroup }} has {{ $value }} open dead letters of {{ $labels.topic }}; ottla group redrive lists them'}
+      # A group with members counts too while it holds, delays and finishes no job of the topic.
+      - alert: OttlaQueueWithoutWorkers
+        expr: |
+          max by (job, consumergroup, topic) (ottla_queue_jobs_oldest_age_seconds{job="ottla"}) > 900
+          and on (job, consumergroup, topic) ottla_queue_jobs_waiting{job="ottla"} > 0
+          unless on (job, consumergroup, topic) (
+            max_over_time(ottla_queue_jobs_held{job="ottla"}[5m]) + max_over_time(ottla_queue_jobs_delayed{job="ottla"}[5m])
+              + changes(kafka_consumergroup_current_offset{job="ottla"}[5m]) > 0
+            and on (job, consumergroup) kafka_consumergroup_members{job="ottla"} > 0)
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: 'No worker of {{ $labels.consumergroup }} takes the jobs of {{ $labels.topic }}; the oldest has waited {{ $value | humanizeDuration }}'}
       - alert: OttlaUnreadyStreamsGroup
         expr: ottla_warnings{job="ottla",kind="unready_streams_group"} > 0
         for: 2m

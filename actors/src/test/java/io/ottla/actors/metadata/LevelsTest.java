@@ -125,6 +125,8 @@ class LevelsTest {
                 "[one key for all records](backup.md#the-key) in the store, and cheaper rounds of the backup";
             case STRICTER_CONTRACTS -> "[contracts](data-contracts.md) that demand formats or the newest versions";
             case SCHEDULED_RECORDS -> "[scheduled records](scheduling.md)";
+            case ORDERED_QUEUES ->
+                "[order by key](reference/queues.md#order-by-key) and [redrives](reference/queues.md#redrive) in queues";
             case SAFE_STARTS -> "[safe starts](runbooks/recovery.md#restore-a-backup) from older folders";
             case SIGNED_CONNECTORS -> "[signed connectors](security/http.md#connectors)";
             case REPLICATED_DEFAULTS -> "[three replicas by default](durability.md#replicas), two of them in sync";

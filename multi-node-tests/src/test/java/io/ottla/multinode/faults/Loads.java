@@ -5,6 +5,7 @@ import io.ottla.multinode.connect.CopyLoad;
 import io.ottla.multinode.streams.WordCountLoad;
 import io.ottla.multinode.workload.BalancerLoad;
 import io.ottla.multinode.workload.Load;
+import io.ottla.multinode.workload.OrderedQueueLoad;
 import io.ottla.multinode.workload.QueueWorkload;
 import io.ottla.multinode.workload.ScheduleWorkload;
 import io.ottla.multinode.workload.Upserts;
@@ -25,6 +26,7 @@ enum Loads {
     TIERED((stage, topic) -> Workload.tiered(stage.cluster(), topic, 3, traffic(stage, true))),
     BALANCER((stage, topic) -> new BalancerLoad(stage.cluster(), topic)),
     QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, traffic(stage, false))),
+    ORDERED((stage, topic) -> new OrderedQueueLoad(stage.cluster(), topic, traffic(stage, false))),
     SCHEDULED((stage, topic) -> new ScheduleWorkload(topic, traffic(stage, true))),
     READERS((stage, topic) -> new HttpReadersLoad(stage.cluster(), topic, traffic(stage, true))),
     STREAMS((stage, topic) -> WordCountLoad.start(topic, traffic(stage, false))),

@@ -92,7 +92,7 @@ record Plan(int nodes, boolean secured, boolean mixed, boolean eased, List<Chapt
             List<Round> onParts = named(ACTS_ON_PARTS, Optional.empty(), rounds.size() + 1, options.seed());
             chapters.add(new Chapter(
                     Form.of(
-                            List.of(Loads.TIERED, Loads.QUEUE, Loads.READERS, Loads.SCHEDULED),
+                            List.of(Loads.TIERED, Loads.QUEUE, Loads.READERS, Loads.SCHEDULED, Loads.ORDERED),
                             List.of(Loads.TIERED, Loads.QUEUE)),
                     onParts));
             if (Form.of(false, true)) {

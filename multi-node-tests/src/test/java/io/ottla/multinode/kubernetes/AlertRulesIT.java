@@ -52,6 +52,9 @@ class AlertRulesIT {
                 // Too slow for a prediction.
                 scenario(disk("149-0.01x30"), firing(20, "OttlaDiskFillsUp")),
                 scenario(disk("99-0.01x30"), firing(20, "OttlaDiskFillsUp", "OttlaDiskAlmostFull")),
+                scenario(backlog(0, "7+0x30"), firing(5, "OttlaQueueWithoutWorkers")),
+                scenario(backlog(2, "7+0x30"), firing(10, "OttlaQueueWithoutWorkers")),
+                scenario(backlog(2, "7+1x30"), firing(20)),
                 // As tiered topics keep it.
                 scenario(disk("250+0x60"), firing(60)));
     }
@@ -73,6 +76,9 @@ class AlertRulesIT {
                 kafka_cluster_partition_laststableoffsetlag{topic="orders",partition="0",} 1+1x40
                 kafka_consumergroup_lag_sum{consumergroup="zeta",topic="orders",} 10001+0x40
                 ottla_queue_jobs_dropped_total{consumergroup="zeta",topic="jobs",cause="rejected",} 0+1x40
+                ottla_queue_dead_letters{consumergroup="zeta",topic="jobs",} 1+0x40
+                ottla_queue_jobs_oldest_age_seconds{consumergroup="zeta",topic="jobs",} 901+60x40
+                ottla_queue_jobs_waiting{consumergroup="zeta",topic="jobs",} 55+0x40
                 ottla_disk_size_bytes{} 1000+0x40
                 ottla_disk_free_bytes{} 50+0x40
                 ottla_connect_stalled_seconds{} 61+0x40
@@ -95,6 +101,21 @@ class AlertRulesIT {
         return Stream.concat(fixed.lines(), warnings)
                 .map(line -> series(job, line))
                 .collect(joining());
+    }
+
+    /** A queue whose oldest job is two days old. */
+    private static String backlog(int members, String startOffsets) {
+        String jobs = "{consumergroup=\"zeta\",topic=\"jobs\",} ";
+        return UP
+                + Stream.of(
+                                "ottla_queue_jobs_oldest_age_seconds" + jobs + "172800+60x30",
+                                "ottla_queue_jobs_waiting" + jobs + "55+0x30",
+                                "ottla_queue_jobs_held" + jobs + "0+0x30",
+                                "ottla_queue_jobs_delayed" + jobs + "0+0x30",
+                                "kafka_consumergroup_current_offset" + jobs + startOffsets,
+                                "kafka_consumergroup_members{consumergroup=\"zeta\",} " + members + "+0x30")
+                        .map(line -> series("ottla", line))
+                        .collect(joining());
     }
 
     /** A disk of 1,000 bytes with this free space. */

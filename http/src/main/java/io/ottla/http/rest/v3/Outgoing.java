@@ -48,7 +48,8 @@ record Outgoing(
             "position",
             "delivery_count",
             "receipt",
-            "lease_ms");
+            "lease_ms",
+            "lease_ends_at");
 
     /**
      * Reads a record of a request.
