@@ -60,8 +60,8 @@ class QueuesPageIT {
                 .replace("127.0.0.1:9092", kafka)
                 .replace("127.0.0.1:8080", http);
         Files.writeString(folder.resolve("Worker.java"), blocks(page, "java").get(0));
-        String script = "cd \"$FOLDER\"\nottla() { \"$LAUNCHER\" \"$@\" --bootstrap " + kafka + "; }\n"
-                + String.join("\n", blocks(page, "sh"));
+        String script = "cd \"$FOLDER\"\nottla() { [ $1 = scheduled ] || set -- \"$@\" --bootstrap " + kafka
+                + "; \"$LAUNCHER\" \"$@\"; }\n" + String.join("\n", blocks(page, "sh"));
 
         String output = ClientProcess.command("bash", "-euo", "pipefail", "-c", script)
                 .environment("FOLDER", folder.toString())

@@ -87,7 +87,13 @@ class BadWorkersTest extends QueueNode {
                         "__dlq.errors.offset=7",
                         "__dlq.errors.group=poisoned",
                         "__dlq.errors.delivery.count=5",
-                        "__dlq.errors.message=The record reached the delivery count limit.");
+                        "__dlq.errors.message=The record reached the delivery count limit.",
+                        "__dlq.errors.topic.id="
+                                + admin.describeTopics(List.of("poisoned"))
+                                        .allTopicNames()
+                                        .get()
+                                        .get("poisoned")
+                                        .topicId());
         await().atMost(TestQueue.PATIENCE).until(queue::progress, List.of(100L, 0L)::equals);
     }
 
@@ -111,7 +117,7 @@ class BadWorkersTest extends QueueNode {
         assertThat(cluster.awaitRecords("dlq.forging", 1).get(0).headers())
                 .extracting(header -> header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8))
                 .startsWith("trace=payments", "__dlq.errors.topic=forging")
-                .hasSize(7);
+                .hasSize(8);
     }
 
     @Test
