@@ -1,7 +1,6 @@
 package io.ottla.admin.group;
 
 import io.ottla.admin.Partitions;
-import io.ottla.admin.topic.DeadLetterTopic;
 import io.ottla.clients.ClusterClients;
 import io.ottla.clients.read.FetchingReader;
 import io.ottla.clients.read.RecordReader;
@@ -71,7 +70,7 @@ final class OpenLetters {
         Set<String> names = topics.stream()
                 .map(topic -> new LetterTopic(group, topic).name())
                 .collect(Collectors.toCollection(TreeSet::new));
-        DeadLetterTopic.of(admin, group).ifPresent(named -> names.add(named.topic()));
+        LetterSetting.of(admin, group).ifPresent(names::add);
         for (TopicDescription topic : Partitions.existing(admin, names)) {
             topic.partitions()
                     .forEach(one -> sources.put(

@@ -1,6 +1,6 @@
 package io.ottla.admin.topic;
 
-import io.ottla.admin.Settings;
+import io.ottla.admin.group.LetterSetting;
 import io.ottla.clients.KafkaResults;
 import io.ottla.limits.conventions.LetterTopic;
 import java.util.HashMap;
@@ -9,12 +9,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeadLetterTopic(String topic, @Nullable Long records) {
     /** The group setting that names it. */
-    public static final String SETTING = "errors.deadletterqueue.topic.name";
+    public static final String SETTING = LetterSetting.NAME;
 
     private static final String ENABLE = "errors.deadletterqueue.group.enable";
 
@@ -45,16 +43,7 @@ public record DeadLetterTopic(String topic, @Nullable Long records) {
 
     /** The one that the group names. Empty if it names none, or the caller may not see the group's settings. Blocks. */
     public static Optional<DeadLetterTopic> of(Admin admin, String group) {
-        try {
-            return Settings.ofGroup(admin, group).list().stream()
-                    .filter(setting -> setting.name().equals(SETTING))
-                    .flatMap(setting -> Stream.ofNullable(setting.value()))
-                    .filter(topic -> !topic.isEmpty())
-                    .findFirst()
-                    .map(topic -> new DeadLetterTopic(topic, records(admin, topic)));
-        } catch (AuthorizationException hidden) {
-            return Optional.empty();
-        }
+        return LetterSetting.of(admin, group).map(topic -> new DeadLetterTopic(topic, records(admin, topic)));
     }
 
     /** Why brokers cannot write dead letters to this topic, as far as the caller may see. Blocks. */
