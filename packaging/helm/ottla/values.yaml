@@ -61,6 +61,8 @@ update:
   strategy: RollingUpdate
   # How long a pod that is to stop waits until the cluster can do without it.
   waitSeconds: 600
+  # Upgrades although a pod is not ready. Kubernetes may then stop a second one.
+  whileUnready: false
   # Upgrades without the hook that checks the image, the Secrets and the settings.
   skipCheck: false
   # For the pods of hooks, such as one that keeps a service mesh's sidecar away.

@@ -18,6 +18,7 @@
   {{- fail "serviceAccount.annotations has no effect with serviceAccount.name: annotate that account yourself" }}
 {{- end }}
 {{- include "ottla.checkUpgrade" . }}
+{{- include "ottla.checkReady" . }}
 {{- include "ottla.checkSecurity" . }}
 {{- include "ottla.eachGroup" (list . "ottla.checkSettings") }}
 {{- include "ottla.eachGroup" (list . "ottla.checkMemory") }}
@@ -108,6 +109,28 @@
 {{- with and (include "ottla.keySecret" .) (lookup "v1" "Pod" .Release.Namespace (print (include "ottla.name" .) "-0")) }}
   {{- if not (contains "/etc/ottla/key" (toJson .spec.containers)) }}
     {{- fail (printf "the pod %s runs without a cluster key, and %s" .metadata.name (include "ottla.securityChange" $)) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Kubernetes restarts the pods from the highest number down, and waits for none with a lower one. A recovery holds pods, and may go on. */}}
+{{- define "ottla.checkReady" -}}
+{{- $name := include "ottla.name" . }}
+{{- $update := .Values.update | default dict }}
+{{- $held := lookup "v1" "ConfigMap" .Release.Namespace (print $name "-hold") | dig "data" "pods" "" }}
+{{- if not (or $update.whileUnready (eq ($update.strategy | toString) "OnDelete") .Values.hold $held) }}
+  {{- $down := "" }}
+  {{- range include "ottla.running" . | fromJson | dig "spec" "replicas" 0 | int | until }}
+    {{- $pod := printf "%s-%d" $name . }}
+    {{- $ready := false }}
+    {{- range lookup "v1" "Pod" $.Release.Namespace $pod | dig "status" "conditions" list }}
+      {{- $ready = or $ready (and (eq .type "Ready") (eq .status "True")) }}
+    {{- end }}
+    {{- if not $ready }}
+      {{- $down = $pod }}
+    {{- else if $down }}
+      {{- fail (printf "the pod %s is not ready, and an upgrade could stop %s beside it: wait for it, or set update.whileUnready=true" $down $pod) }}
+    {{- end }}
   {{- end }}
 {{- end }}
 {{- end }}

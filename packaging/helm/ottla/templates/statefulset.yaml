@@ -111,11 +111,13 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 150
+            terminationGracePeriodSeconds: 15
           livenessProbe:
             exec: {command: [bash, /etc/ottla/config/live.sh, "{{ $scheme }}://127.0.0.1:{{ .Values.ports.http }}/health/live"]}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+            terminationGracePeriodSeconds: 15
           readinessProbe:
             httpGet: {path: /health/ready, port: http, scheme: {{ upper $scheme }}}
             periodSeconds: 2

@@ -56,6 +56,7 @@ class LauncherTest {
     }
 
     @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
     @CsvSource({
         "2048, '', --config=plain.properties, 1g, false",
         "2048, '', --config=connect.properties, 842m, false",

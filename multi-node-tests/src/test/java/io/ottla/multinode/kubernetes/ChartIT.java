@@ -89,6 +89,24 @@ class ChartIT {
     }
 
     @Test
+    void anUpgradeStopsWhileItCouldTakeASecondPodDown() {
+        try (Namespace namespace = namespace("unready")) {
+            namespace.runOnlyHooks();
+            namespace.setOpen(true);
+            namespace.set("update.skipCheck=true");
+            assertSucceeds(namespace.helm());
+            awaitPendingPods(namespace);
+
+            namespace.reportReady("ottla-0");
+            assertSucceeds(namespace.helm());
+
+            namespace.reportReady("ottla-2");
+            assertThat(namespace.helm().err()).contains("ottla-1 is not ready", "could stop ottla-2");
+            assertSucceeds(namespace.helm("update.whileUnready=true"));
+        }
+    }
+
+    @Test
     void theKeyIsCreatedOnceAndOutlivesTheRelease() {
         try (Namespace namespace = namespace("key")) {
             namespace.runOnlyHooks();

@@ -7,7 +7,9 @@ import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.Folders;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -273,6 +275,24 @@ class ChartValuesIT {
 
         Folders.write(dir.resolve("stop-now"), "");
         assertThat(preStop(100, 600)).isEqualTo("exit 1 after 2 calls");
+    }
+
+    @Test
+    void preStopDoesNotWaitForAFrozenNode() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            String url = "http://127.0.0.1:" + silent.getLocalPort() + "/health/stoppable";
+            String script = Helm.CHART.resolve("files/pre-stop.sh").toString();
+
+            assertThat(ClientProcess.command(
+                                    "bash",
+                                    script,
+                                    url,
+                                    "1",
+                                    dir.resolve("stop-now").toString())
+                            .run()
+                            .exitCode())
+                    .isZero();
+        }
     }
 
     private String preStop(int callsUntilStoppable, int seconds) throws IOException {

@@ -200,6 +200,13 @@ final class Namespace implements AutoCloseable {
         return plane.get(path(group, object));
     }
 
+    /** Calls a pod ready that runs no node. */
+    void reportReady(String pod) {
+        plane.patch(
+                path("/api/v1", "pods/" + pod + "/status"),
+                Map.of("status", Map.of("conditions", List.of(Map.of("type", "Ready", "status", "True")))));
+    }
+
     void delete(String group, String object) {
         plane.delete(path(group, object));
     }
