@@ -234,7 +234,7 @@ class LogCleanerTest {
     @Test
     void theWarningEndsWhenTheTopicIsNotCompactedAnyMore() throws Exception {
         PartitionHandle table = leading(
-                "table", COMPACTED.toBuilder().compactionVersions(1_000_000).build());
+                "table", COMPACTED.toBuilder().compactionVersions(99_999).build());
         fill(table);
         start("log.cleaner.dedupe.buffer.size", "1048576");
         await().until(() -> reasons(table).toString().contains("holds no key"));

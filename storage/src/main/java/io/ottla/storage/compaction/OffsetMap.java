@@ -19,10 +19,14 @@ public final class OffsetMap {
     /** The result of {@link #firstKept} for a key that is not in the map. */
     public static final long UNKNOWN = -1;
 
+    /** From so many versions on, a key keeps all its records since its last tombstone. The map then holds only tombstones. */
+    public static final int ALL_VERSIONS = 100_000;
+
     private static final int HASH_LONGS = 2;
 
     private final KeyHash hash;
     private final int versions;
+    private final boolean onlyTombstones;
     private final int slotLongs;
     private final int slots;
     private final int maxKeys;
@@ -33,7 +37,8 @@ public final class OffsetMap {
 
     private OffsetMap(RandomGenerator secrets, int versions, int slots, int maxKeys) {
         this.hash = new KeyHash(secrets);
-        this.versions = versions;
+        this.onlyTombstones = versions >= ALL_VERSIONS;
+        this.versions = onlyTombstones ? 1 : versions;
         this.slotLongs = slotLongs(versions);
         this.slots = slots;
         this.maxKeys = maxKeys;
@@ -65,6 +70,10 @@ public final class OffsetMap {
 
     /** Adds a record of this key. Returns false, and adds nothing, if the key is new and the map is full. */
     public boolean put(ByteBuffer key, long offset, boolean tombstone) {
+        if (onlyTombstones && !tombstone) {
+            lookedAtUpTo(offset);
+            return true;
+        }
         int slot = find(key);
         if (table[slot + HASH_LONGS] == 0) {
             if (keys == maxKeys) {
@@ -82,7 +91,7 @@ public final class OffsetMap {
     /** Adds a record only if its key is already in the map. */
     public void putIfKnown(ByteBuffer key, long offset, boolean tombstone) {
         int slot = find(key);
-        if (table[slot + HASH_LONGS] != 0) {
+        if (table[slot + HASH_LONGS] != 0 && (tombstone || !onlyTombstones)) {
             note(slot, offset, tombstone);
         }
     }
@@ -173,6 +182,6 @@ public final class OffsetMap {
     }
 
     private static int slotLongs(int versions) {
-        return HASH_LONGS + versions + (versions == 1 ? 0 : 1);
+        return HASH_LONGS + (versions == 1 || versions >= ALL_VERSIONS ? 1 : versions + 1);
     }
 }
