@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
@@ -105,10 +106,10 @@ public final class JsonData {
      */
     public static JsonNode require(String text) {
         try {
-            JsonNode node = MAPPER.reader()
+            JsonNode node = MAPPER.readTree(new SignedZeros(MAPPER.reader()
                     .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .readTree(text);
-            if (node.isMissingNode()) {
+                    .createParser(text)));
+            if (node == null) {
                 throw new UnfitData("the text is empty, but must be JSON");
             }
             return node;
@@ -120,6 +121,8 @@ public final class JsonData {
                     + e.getOriginalMessage().replaceAll(" \\((start marker|bound as).*", ""));
         } catch (NumberFormatException e) {
             throw new UnfitData("the text has a number that is too large");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -146,6 +149,18 @@ public final class JsonData {
             throw new UncheckedIOException(e);
         }
         return text.toString();
+    }
+
+    /** A decimal has no negative zero. The mapper keeps a number as a double only if the parser calls it not finite. */
+    private static final class SignedZeros extends JsonParserDelegate {
+        SignedZeros(JsonParser source) {
+            super(source);
+        }
+
+        @Override
+        public boolean isNaN() throws IOException {
+            return getDecimalValue().signum() == 0 && getText().startsWith("-");
+        }
     }
 
     private static final class PlainDecimals extends JsonGeneratorDelegate {
