@@ -15,7 +15,7 @@ groups:
       - alert: OttlaFencedBrokers
         expr: kafka_controller_kafkacontroller_fencedbrokercount{job="ottla"} > 0
         for: 5m
-        labels: {severity: warning}
+        labels: {severity: critical}
         annotations: {summary: '{{ $value }} registered brokers are down or fenced; ottla cluster describe names them'}
       - alert: OttlaNoSingleController
         expr: sum by (job) (kafka_controller_kafkacontroller_activecontrollercount{job="ottla"}) != 1
@@ -178,16 +178,25 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations: {summary: 'Compaction fails or stands still on {{ $labels.instance }}'}
-      - alert: OttlaConnectorStalled
-        expr: ottla_connect_stalled_seconds{job="ottla"} > 0
+      # Scheduled records have rules of their own. So have queues, unless a node omits series of groups.
+      - alert: OttlaCriticalProblem
+        expr: |
+          max by (job, kind, name) (
+            ottla_problems{job="ottla",severity="critical",kind!~"queue|schedule"}
+            or ottla_problems{job="ottla",kind=~"queue"} and on (instance) ottla_metrics_omitted{job="ottla"} > 0
+          )
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: '{{ $labels.kind }} {{ $labels.name }} does not work; ottla cluster health says why'}
+      - alert: OttlaProblem
+        expr: |
+          max by (job, kind, name) (
+            ottla_problems{job="ottla",severity="warning",kind!="dead_letters"}
+            or ottla_problems{job="ottla",kind=~"dead_letters"} and on (instance) ottla_metrics_omitted{job="ottla"} > 0
+          )
         for: 2m
         labels: {severity: warning}
-        annotations: {summary: 'Connector {{ $labels.connector }} has made no progress for {{ $value }} s; its status says why'}
-      - alert: OttlaMirrorStalled
-        expr: ottla_mirror_stalled_seconds{job="ottla"} > 0
-        for: 2m
-        labels: {severity: warning}
-        annotations: {summary: 'The copy from {{ $labels.link }}{{ $labels.source }} has made no progress for {{ $value }} s; its status says why'}
+        annotations: {summary: '{{ $labels.kind }} {{ $labels.name }} needs attention; ottla cluster health says why'}
       - alert: OttlaRecordsLeftBehind
         expr: ottla_mirror_left_behind_records{job="ottla"} > 0
         for: 2m
@@ -228,7 +237,7 @@ groups:
       - alert: OttlaLateRecords
         expr: ottla_scheduled_late_seconds{job="ottla"} > 60
         for: 5m
-        labels: {severity: warning}
+        labels: {severity: critical}
         annotations: {summary: 'Scheduled records are {{ $value }} s late on {{ $labels.instance }}; see ottla cluster health'}
       - alert: OttlaTierNeedsRepair
         expr: ottla_tier_blocked_partitions{job="ottla",reason=~"ahead|damaged"} > 0

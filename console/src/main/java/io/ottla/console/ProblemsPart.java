@@ -4,6 +4,7 @@ import akka.actor.Cancellable;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.console.monitor.BacklogWatch;
 import io.ottla.console.monitor.LagGrowth;
+import io.ottla.console.monitor.ProblemMetrics;
 import io.ottla.console.monitor.TrafficRecorder;
 import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
@@ -12,11 +13,14 @@ import io.ottla.parts.SettingGroup;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** Watches this node's groups, transactions and traffic, and gives its sample to the consoles. It runs whatever the node's roles are. */
 public final class ProblemsPart implements Part, HealthCheck {
     private static final String PROBLEM_DELAY_SETTING = "patience.ms";
+    private static final Duration LONGEST_METRICS_AGE = Duration.ofSeconds(12);
     private static final SettingGroup SETTINGS = new SettingGroup(
             "Problems",
             "ottla.problems.",
@@ -64,10 +68,18 @@ public final class ProblemsPart implements Part, HealthCheck {
                 .scheduler()
                 .scheduleWithFixedDelay(
                         interval, interval, watch, node.system().dispatchers().lookup(DispatcherSelector.blocking()));
+        ProblemMetrics metrics = new ProblemMetrics(node);
+        node.export(metrics);
+        Duration often = Collections.min(List.of(interval, LONGEST_METRICS_AGE));
+        Cancellable exporting = node.system()
+                .scheduler()
+                .scheduleWithFixedDelay(
+                        often, often, metrics, node.system().dispatchers().lookup(DispatcherSelector.blocking()));
         TrafficRecorder.of(node);
         SampleRoute route = new SampleRoute(node);
         return new Running(route, this, () -> {
             timer.cancel();
+            exporting.cancel();
             route.close();
         });
     }

@@ -7,6 +7,8 @@ import io.ottla.actors.health.Warnings;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.coordinators.NodeCoordinators;
+import io.ottla.limits.clients.ClientLoads;
+import io.ottla.limits.fairness.ByteMeters;
 import io.ottla.limits.heap.HeapAccount;
 import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
@@ -54,6 +56,7 @@ import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.Right;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
+import io.ottla.web.metrics.ClientFamilies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -123,13 +126,13 @@ final class NodeHttp {
         NodeParts parts = new NodeParts(
                 system,
                 Broker.of(broker),
-                new NodeFacts(system, Broker.of(broker), stats, broker::lostLeaders),
+                new NodeFacts(system, Broker.of(broker), stats, broker::lostLeaders, metrics.clients()),
                 peers,
                 access.tls(),
                 security,
                 resources,
                 options.dataDir(),
-                Quotas.of(Broker.of(broker), metrics.quotas())::charge,
+                meters(Quotas.of(Broker.of(broker), metrics.quotas()), metrics.clients()),
                 health::isStarting);
         List<HealthCheck> checks = new ArrayList<>(nodeChecks);
         checks.add(resources.add(
@@ -171,8 +174,12 @@ final class NodeHttp {
         troubles.add("parts", () -> unready(checks));
         StopCheck stoppable = new StopCheck(broker, Warnings.of(system), guarded);
         HttpFronts fronts = new HttpFronts(
-                system, HttpFronts.sources(system, stats, checks, stoppable, routes, parts::metrics), access.front());
+                system,
+                HttpFronts.sources(system, stats, checks, stoppable, routes, parts::metrics),
+                access.front(),
+                metrics.clients());
         parts.export(fronts.metric());
+        parts.export(new ClientFamilies(metrics.clients()));
         parts.export(new BalanceMetrics(BalanceBoard.of(system)));
         parts.export(new LimitCounters(metrics, logins, fronts.memory()));
         parts.export(new HeapGauges(HeapAccount.OF_PROCESS));
@@ -209,6 +216,16 @@ final class NodeHttp {
                 .map(url -> url.replaceFirst("/$", ""))
                 .orElseGet(() -> HttpAccess.scheme(settings)
                         + (bound.isWildcard() ? new HostAndPort(host, bound.port()) : bound));
+    }
+
+    private static ByteMeters meters(Quotas quotas, ClientLoads clients) {
+        return (direction, principal, clientId, bytes) -> {
+            long delayMs = quotas.charge(direction, principal, clientId, bytes);
+            if (delayMs > 0) {
+                clients.throttledOverHttp(principal, delayMs);
+            }
+            return delayMs;
+        };
     }
 
     private static List<Trouble> unready(List<HealthCheck> checks) {

@@ -38,9 +38,26 @@ public final class ClientMetricsSettings {
                 .or(() -> contradiction(overrides));
     }
 
+    /**
+     * One subscription.
+     *
+     * @param match what a client must fulfil, each a selector, an equals sign and a pattern
+     * @param metrics prefixes of the names of the wanted metrics
+     */
+    public record Wish(List<String> match, List<String> metrics, int intervalMs) {}
+
+    /** The subscription with these values. */
+    public static Wish read(Map<String, String> overrides) {
+        SettingValues values = values(overrides);
+        return new Wish(values.getList("match"), values.getList("metrics"), values.getInt("interval.ms"));
+    }
+
+    private static SettingValues values(Map<String, String> overrides) {
+        return new SettingValues(Catalogue.CLIENT_METRICS, OverrideCheck.readable(Catalogue.CLIENT_METRICS, overrides));
+    }
+
     private static Optional<Fault> contradiction(Map<String, String> overrides) {
-        SettingValues values = new SettingValues(
-                Catalogue.CLIENT_METRICS, OverrideCheck.readable(Catalogue.CLIENT_METRICS, overrides));
+        SettingValues values = values(overrides);
         int interval = values.getInt("interval.ms");
         if (interval < LEAST_INTERVAL_MS || interval > MOST_INTERVAL_MS) {
             return Optional.of(new Fault(

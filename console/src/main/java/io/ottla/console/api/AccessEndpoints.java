@@ -127,6 +127,11 @@ record AccessEndpoints(Backend backend) {
             case "CONSUMER" -> AclRules.ofConsumer(type);
             default -> Set.of(request.choice("operation", OPERATIONS));
         };
+        if (operations.size() > 1 && request.flag("deny")) {
+            // The other role needs DESCRIBE too.
+            operations = EnumSet.copyOf(operations);
+            operations.remove(AclOperation.DESCRIBE);
+        }
         if (operations.isEmpty()) {
             throw HttpError.of(400, "The role " + wanted + " needs no right on a " + type + "; choose an operation");
         }

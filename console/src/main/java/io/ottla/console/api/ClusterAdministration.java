@@ -12,6 +12,7 @@ record ClusterAdministration(Backend backend) {
                         new ReplicaEndpoints(backend).all(),
                         new SettingEndpoints(backend).all(),
                         new TransactionEndpoints(backend).all(),
+                        new ClientEndpoints(backend).all(),
                         new AccessEndpoints(backend).all())
                 .flatMap(List::stream)
                 .toList();

@@ -52,7 +52,8 @@ record OverviewEndpoints(Backend backend) {
             @Nullable Long sizeBytes,
             long diskTotalBytes,
             long diskFreeBytes,
-            @Nullable Long repairs) {}
+            @Nullable Long repairs,
+            @Nullable String version) {}
 
     List<Endpoint> all() {
         return List.of(
@@ -94,8 +95,10 @@ record OverviewEndpoints(Backend backend) {
         List<ClusterFacts.Node> nodes = backend.node().facts().nodes();
         List<ClusterFacts.Node> shown = seesCluster ? nodes : List.of();
         List<ClusterFacts.Topic> topics = backend.visibleTopics(call);
-        List<ClusterFacts.Partition> partitions =
-                topics.stream().flatMap(topic -> topic.partitions().stream()).toList();
+        List<ClusterFacts.Partition> partitions = (seesCluster
+                        ? backend.node().facts().topics()
+                        : topics)
+                .stream().flatMap(topic -> topic.partitions().stream()).toList();
         Map<Integer, Long> leaders = partitions.stream()
                 .collect(Collectors.groupingBy(ClusterFacts.Partition::leader, Collectors.counting()));
         Map<Integer, Long> replicas = new HashMap<>();
@@ -103,7 +106,7 @@ record OverviewEndpoints(Backend backend) {
         return new Overview(
                 new Problems(backend, call).list(),
                 topics.size(),
-                partitions.size(),
+                topics.stream().mapToInt(topic -> topic.partitions().size()).sum(),
                 shown.stream()
                         .map(node -> row(
                                 node,
@@ -138,6 +141,7 @@ record OverviewEndpoints(Backend backend) {
                         .orElse(null),
                 disk.map(ClusterFacts.Disk::totalBytes).orElse(0L),
                 disk.map(ClusterFacts.Disk::freeBytes).orElse(0L),
-                known.map(NodeSample::repairs).orElse(null));
+                known.map(NodeSample::repairs).orElse(null),
+                known.map(NodeSample::version).orElse(null));
     }
 }

@@ -50,7 +50,7 @@ record Problems(Backend backend, Call call) {
     /** The reason of a lag names its topic, so the caller must see both. */
     private boolean sees(Trouble trouble) {
         return switch (trouble.kind()) {
-            case Trouble.LAG ->
+            case Trouble.LAG, Trouble.QUEUE, Trouble.DEAD_LETTERS ->
                 may(AclResource.group(trouble.name())) && Backend.sees(call, LagGrowth.topicOf(trouble));
             case Trouble.APPLICATION -> may(AclResource.group(trouble.name()));
             case Trouble.TRANSACTION, Trouble.SCHEDULE -> Backend.sees(call, trouble.name());

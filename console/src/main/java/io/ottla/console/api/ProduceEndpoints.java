@@ -25,6 +25,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -112,8 +113,16 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
                 });
         ProducerRecord<byte @Nullable [], byte @Nullable []> record =
                 draft.encode(topic, records.schemas(call), original);
-        RecordMetadata sent = records.writing(call, producer -> records.send(call, producer, record));
-        return new Written(sent.partition(), sent.offset());
+        try {
+            RecordMetadata sent = records.writing(call, producer -> records.send(call, producer, record));
+            return new Written(sent.partition(), sent.offset());
+        } catch (InvalidRecordException refusal) {
+            // A broker's message leaves out the names that only the data has. Their author may see them.
+            if (String.valueOf(refusal.getMessage()).contains("*")) {
+                draft.requirePlainValueFits(records.schemas(call));
+            }
+            throw refusal;
+        }
     }
 
     private SentBack sendBack(Call call, ByteString body) {

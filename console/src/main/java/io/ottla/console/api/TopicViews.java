@@ -54,6 +54,7 @@ record TopicViews(Backend backend) {
 
     /** The purpose says what breaks without a topic that Ottla needs. */
     record Topic(
+            String id,
             TopicRow summary,
             List<AclOperation> operations,
             @Nullable String purpose,
@@ -101,13 +102,19 @@ record TopicViews(Backend backend) {
 
     private Page<TopicRow> list(Call call) {
         boolean internal = Parameters.flag(call, "internal");
+        // A filter finds a user's own topic whose name begins like an internal one.
+        boolean filtered = !call.query("search").orElse("").isBlank();
         Predicate<String> search = Parameters.search(call);
         Comparator<TopicRow> order = order(call).thenComparing(TopicRow::name);
         ClusterSample sample = backend.monitor().sample();
         return Page.of(
                 call,
                 backend.visibleTopics(call).stream()
-                        .filter(topic -> (internal || !topic.name().startsWith("_")) && search.test(topic.name()))
+                        .filter(topic -> (internal
+                                        || !topic.name().startsWith("_")
+                                        || (filtered
+                                                && TopicPurpose.of(topic.name()).isEmpty()))
+                                && search.test(topic.name()))
                         .map(topic -> row(call, topic, sample))
                         .sorted(order)
                         .toList());
@@ -151,6 +158,7 @@ record TopicViews(Backend backend) {
         ClusterFacts.Topic topic = backend.topic(name);
         ClusterSample sample = backend.monitor().sample();
         return new Topic(
+                backend.node().facts().topicId(name),
                 row(call, topic, sample),
                 OPERATIONS.stream()
                         .filter(operation -> call.rights().may(operation, AclResource.topic(name)))

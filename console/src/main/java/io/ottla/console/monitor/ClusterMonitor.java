@@ -28,13 +28,14 @@ public final class ClusterMonitor {
     private volatile List<ClusterFacts.Voter> voters = List.of();
     private volatile ClusterSample latest = ClusterSample.NONE;
 
-    /** The cluster's traffic per second at one time. The values are null after a gap. */
+    /** The cluster's traffic per second at one time. The values are null after a gap. A partial one lacks a node that has started since. */
     public record Rates(
             long time,
             @Nullable Double recordsIn,
             @Nullable Double bytesIn,
             @Nullable Double bytesOut,
-            @Nullable Double errors) {}
+            @Nullable Double errors,
+            boolean partial) {}
 
     /** How often a request was answered with an error code. */
     public record ErrorCount(String request, String error, long count) {}
@@ -87,6 +88,11 @@ public final class ClusterMonitor {
                         sum.getKey().replaceFirst(" .*", ""), sum.getKey().replaceFirst(".* ", ""), sum.getValue()))
                 .sorted(Comparator.comparingLong(ErrorCount::count).reversed())
                 .toList();
+    }
+
+    /** The clients of each node that answers, with the pushed metrics of this client id. Blocks. */
+    public Map<Integer, ClientSample> clients(String clientId) {
+        return peers.clients(clientId);
     }
 
     /** The last hour of lag. */

@@ -100,7 +100,7 @@ public final class Diagnosis {
         }
         return disk.totalBytes() > 0 && disk.freeBytes() < disk.totalBytes() * MIN_FREE_SHARE
                 ? Optional.of(new Problem(
-                        WARNING,
+                        CRITICAL,
                         subject + " is over 90 % full",
                         "Shorten the retention of large topics, or add space."))
                 : Optional.empty();

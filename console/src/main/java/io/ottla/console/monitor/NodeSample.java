@@ -1,5 +1,6 @@
 package io.ottla.console.monitor;
 
+import io.ottla.limits.level.Release;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.ContractCounts;
 import io.ottla.parts.NodeTroubles;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node's counters, log sizes and coordinated groups at one time of its own clock. Nodes exchange it as JSON.
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
  * @param errors the counts of error codes, by request and code with a space between them
  * @param topicOffsets the offsets between start and end of the partitions that it leads
  * @param history its earlier counters, if they were asked for
+ * @param version null for a node of 0.4.0
  */
 public record NodeSample(
         long timeMs,
@@ -38,7 +41,8 @@ public record NodeSample(
         long repairs,
         Map<String, Long> topicOffsets,
         List<TrafficHistory.Reading> history,
-        List<ContractCounts.Count> contracts) {
+        List<ContractCounts.Count> contracts,
+        @Nullable String version) {
     /** Codes that are answers or steps of the protocol. Connect asks all the time whether a group of Kafka's workers exists. */
     private static final Set<String> NO_FAILURES = Set.of(
             "DescribeGroups GROUP_ID_NOT_FOUND",
@@ -94,7 +98,8 @@ public record NodeSample(
                 stats.replicas().holesRepaired(),
                 offsets(stats),
                 withHistory ? TrafficRecorder.of(node).readings() : List.of(),
-                ContractCounts.of(node).all());
+                ContractCounts.of(node).all(),
+                Release.VERSION);
     }
 
     private static Map<String, Long> offsets(BrokerStats stats) {

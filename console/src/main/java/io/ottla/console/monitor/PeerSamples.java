@@ -6,6 +6,8 @@ import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.PartContext;
 import io.ottla.web.peer.PeerClient;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,7 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +26,8 @@ public final class PeerSamples {
     /** The path of a node's own sample. */
     public static final String PATH = "/console/api/node-sample";
 
+    /** The path of a node's own clients. */
+    public static final String CLIENTS_PATH = "/console/api/node-clients";
     /** The principal of these calls. Only a node can prove it, because logins yield the type User. */
     public static final String PRINCIPAL = "Node:console";
 
@@ -39,27 +45,40 @@ public final class PeerSamples {
 
     /** Blocks. Nodes that do not answer in time are left out. The chosen ones add their history. */
     Map<Integer, NodeSample> collect(IntPredicate withHistory) {
+        return collect(
+                id -> withHistory.test(id) ? PATH + "?history=true" : PATH,
+                NodeSample.class,
+                () -> NodeSample.of(node, withHistory.test(node.peers().ownId())));
+    }
+
+    /** The same for the nodes' clients, with the pushed metrics of this client id. */
+    Map<Integer, ClientSample> clients(String clientId) {
+        String path =
+                CLIENTS_PATH + "?" + ClientSample.PARAMETER + "=" + URLEncoder.encode(clientId, StandardCharsets.UTF_8);
+        return collect(
+                _ -> path,
+                ClientSample.class,
+                () -> ClientSample.of(node.facts().clients(), clientId));
+    }
+
+    private <T> Map<Integer, T> collect(IntFunction<String> path, Class<T> type, Supplier<T> own) {
         int ownId = node.peers().ownId();
         Map<Integer, CompletableFuture<byte[]>> asked = new HashMap<>();
         for (ClusterFacts.Node peer : node.facts().nodes()) {
             if (peer.up() && peer.id() != ownId) {
                 asked.put(
                         peer.id(),
-                        client.send(
-                                        peer.id(),
-                                        withHistory.test(peer.id()) ? PATH + "?history=true" : PATH,
-                                        HttpRequest.create(),
-                                        PRINCIPAL)
+                        client.send(peer.id(), path.apply(peer.id()), HttpRequest.create(), PRINCIPAL)
                                 .thenCompose(this::body)
                                 .toCompletableFuture()
                                 .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS));
             }
         }
-        Map<Integer, NodeSample> samples = new TreeMap<>();
-        samples.put(ownId, NodeSample.of(node, withHistory.test(ownId)));
+        Map<Integer, T> samples = new TreeMap<>();
+        samples.put(ownId, own.get());
         asked.forEach((id, body) -> {
             try {
-                samples.put(id, ConsoleJson.MAPPER.readValue(body.join(), NodeSample.class));
+                samples.put(id, ConsoleJson.MAPPER.readValue(body.join(), type));
             } catch (IOException | CompletionException e) {
                 log.debug("Node {} sent no sample", id, e);
             }

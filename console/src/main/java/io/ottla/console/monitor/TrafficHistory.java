@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,16 +70,28 @@ public final class TrafficHistory {
     static List<Rates> sum(long nowMs, Collection<TrafficHistory> nodes) {
         Map<Long, double[]> sums = new TreeMap<>();
         nodes.forEach(node -> node.addRates(nowMs, sums));
+        long lastStart = nodes.stream()
+                .mapToLong(node -> node.firstKnownStep(nowMs))
+                .max()
+                .orElse(0);
         List<Rates> points = new ArrayList<>();
         sums.forEach((step, sum) -> {
             if (!points.isEmpty() && !sums.containsKey(step - 1)) {
-                points.add(new Rates(step * STEP_MS, null, null, null, null));
+                points.add(new Rates(step * STEP_MS, null, null, null, null, false));
             }
             double[] rates =
                     Arrays.stream(sum).map(rate -> Math.rint(rate * 100) / 100).toArray();
-            points.add(new Rates(Math.min(nowMs, (step + 1) * STEP_MS), rates[0], rates[1], rates[2], rates[3]));
+            points.add(new Rates(
+                    Math.min(nowMs, (step + 1) * STEP_MS), rates[0], rates[1], rates[2], rates[3], step < lastStart));
         });
         return points;
+    }
+
+    private synchronized long firstKnownStep(long nowMs) {
+        return LongStream.rangeClosed(firstStep(nowMs), nowMs / STEP_MS)
+                .filter(step -> at(step) != null)
+                .findFirst()
+                .orElse(0);
     }
 
     /** A timer that is late skips a step, which gets the rate of the readings around it. A restart adds nothing. */

@@ -62,7 +62,7 @@ public final class TroubleProblems {
     private static Problem problem(List<Reported> reported) {
         Reported oldest = Collections.min(reported, OLDEST_FIRST);
         Trouble trouble = oldest.trouble();
-        Problem worded = wording(trouble.kind(), trouble.name(), String.valueOf(oldest.node()));
+        Problem worded = wording(trouble, String.valueOf(oldest.node()));
         String more = reported.size() > 1 ? " (and " + (reported.size() - 1) + " more)" : "";
         String reason = "Reason: " + trouble.reason().replaceFirst("[.]$", "") + more + ". ";
         return new Problem(
@@ -75,8 +75,15 @@ public final class TroubleProblems {
                 worded.name());
     }
 
+    /** The severity of its problem. */
+    public static String severity(Trouble trouble) {
+        return wording(trouble, "").severity();
+    }
+
     /** A newer node may report a kind that this one does not know. */
-    private static Problem wording(String kind, String name, String node) {
+    private static Problem wording(Trouble trouble, String node) {
+        String kind = trouble.kind();
+        String name = trouble.name();
         return switch (kind) {
             case Trouble.CONNECTOR ->
                 new Problem(
@@ -106,7 +113,21 @@ public final class TroubleProblems {
                 new Problem(
                                 Diagnosis.WARNING,
                                 "The lag of group " + name + " only grows",
-                                "Start or add consumers, or delete the group if it is unused.")
+                                trouble.reason().contains(LagGrowth.HOT)
+                                        ? "More consumers cannot help. Look at that partition's consumer, or spread its keys."
+                                        : "Start or add consumers, or delete the group if it is unused.")
+                        .at("groups", name);
+            case Trouble.QUEUE ->
+                new Problem(
+                                Diagnosis.CRITICAL,
+                                "The queue " + name + " has no workers",
+                                "Start workers, or delete the group if it is unused.")
+                        .at("groups", name);
+            case Trouble.DEAD_LETTERS ->
+                new Problem(
+                                Diagnosis.WARNING,
+                                "The queue " + name + " has dead letters",
+                                "'ottla group redrive' lists them, and gives them back or dismisses them.")
                         .at("groups", name);
             case Trouble.TRANSACTION ->
                 new Problem(

@@ -19,6 +19,8 @@ public final class WarningProblems {
     private static final String VOTERS = "too_few_voters";
     private static final String CONTROLLER = "no_controller";
 
+    private static final String IN_GROUP = " in group ";
+
     private record Wording(String severity, String headline, String remedy) {}
 
     private record Reported(int node, NodeWarnings.Entry warning) {}
@@ -58,12 +60,18 @@ public final class WarningProblems {
             default -> warning.subject() + " on node " + oldest.node() + more;
         };
         Wording wording = wording(kind);
-        return new Problem(
+        Problem problem = new Problem(
                 wording.severity(),
                 wording.headline() + ": " + where,
                 "Reason: " + warning.reason() + ". " + wording.remedy(),
                 warning.topic(),
                 warning.sinceMs());
+        int group = kind.equals("stalled_queue") ? warning.subject().indexOf(IN_GROUP) : -1;
+        return group < 0 ? problem : problem.at("groups", warning.subject().substring(group + IN_GROUP.length()));
+    }
+
+    static String severity(String kind) {
+        return wording(kind).severity();
     }
 
     /** A newer node may report a kind that this one does not know. */

@@ -122,6 +122,19 @@ public record RecordDraft(
         }
     }
 
+    /** @throws UnfitData if the value is plain JSON that breaks the newest schema of its subject */
+    public void requirePlainValueFits(SchemaCatalog schemas) {
+        if (value != null && "json".equals(value.format()) && value.subject() != null) {
+            try {
+                encoded(value, json(Objects.requireNonNullElse(value.text(), "")), value.subject(), schemas);
+            } catch (UnfitData misfit) {
+                throw new UnfitData("Value: " + misfit.getMessage());
+            } catch (SchemaCatalog.Missing unknown) {
+                // The caller has nothing to add then.
+            }
+        }
+    }
+
     private static boolean isSameKey(
             Part part, Correction correction, Optional<ConsumerRecord<byte[], byte[]>> original) {
         return "schema".equals(part.format())

@@ -23,6 +23,7 @@ const SECTIONS = [
   ['Connectors', 'ConnectorsPage', 'ConnectorPage', 'M9 3v5m6-5v5M6 8h12v3a6 6 0 01-12 0zm6 9v4'],
   ['Mirrors', 'MirrorsPage', 'LinkPage', 'M9 9h12v12H9zM5 15H3V3h12v2'],
   ['Streams', 'StreamsPage', 'ApplicationPage', 'M2 9h6v6H2zm14-6h6v6h-6zm0 12h6v6h-6zM8 12h4m4-6h-4v12h4'],
+  ['Clients', 'ClientsPage', 'ClientPage', 'M3 5h18v11H3zM8 20h8m-4-4v4'],
   ['Nodes', 'NodesPage', 'NodePage', 'M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5 8-4.5M12 12v9'],
   ['Balance', 'BalancePage', 'BalancePage', 'M12 4v16m-4 0h8M5 7h14M5 7l-3 7h6zm14 0l-3 7h6z'],
   ['Transactions', 'TransactionsPage', 'TransactionsPage', 'M7 4H4v16h3M17 4h3v16h-3M8 12l3 3 5-6'],

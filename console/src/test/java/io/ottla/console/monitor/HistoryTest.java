@@ -159,6 +159,7 @@ class HistoryTest {
                 0L,
                 Map.of("myTopic", records),
                 history,
-                List.of());
+                List.of(),
+                null);
     }
 }

@@ -69,7 +69,8 @@ class WarningProblemsTest {
                 0L,
                 Map.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                null);
         return ConsoleJson.MAPPER.readValue(ConsoleJson.MAPPER.writeValueAsBytes(sent), NodeSample.class);
     }
 }

@@ -52,11 +52,21 @@ class AlertRulesIT {
                 // Too slow for a prediction.
                 scenario(disk("149-0.01x30"), firing(20, "OttlaDiskFillsUp")),
                 scenario(disk("99-0.01x30"), firing(20, "OttlaDiskFillsUp", "OttlaDiskAlmostFull")),
-                scenario(backlog(0, "7+0x30"), firing(5, "OttlaQueueWithoutWorkers")),
-                scenario(backlog(2, "7+0x30"), firing(10, "OttlaQueueWithoutWorkers")),
-                scenario(backlog(2, "7+1x30"), firing(20)),
+
                 // As tiered topics keep it.
                 scenario(disk("250+0x60"), firing(60)));
+    }
+
+    @Test
+    void aQueueWithoutWorkersPagesOnceAlsoIfItsSeriesAreOmitted() {
+        String problem = series("ottla", "ottla_problems{severity=\"critical\",kind=\"queue\",} 1+0x30");
+        String omitted = series("ottla", "ottla_metrics_omitted{kind=\"groups\",} 1+0x30");
+
+        assertPasses(
+                scenario(backlog(0, "7+0x30") + problem, firing(5, "OttlaQueueWithoutWorkers")),
+                scenario(backlog(2, "7+0x30"), firing(10, "OttlaQueueWithoutWorkers")),
+                scenario(backlog(2, "7+1x30"), firing(20)),
+                scenario(UP + problem + omitted, firing(3, "OttlaCriticalProblem")));
     }
 
     private static String allWrong(String job) {
@@ -81,8 +91,8 @@ class AlertRulesIT {
                 ottla_queue_jobs_waiting{consumergroup="zeta",topic="jobs",} 55+0x40
                 ottla_disk_size_bytes{} 1000+0x40
                 ottla_disk_free_bytes{} 50+0x40
-                ottla_connect_stalled_seconds{} 61+0x40
-                ottla_mirror_stalled_seconds{} 61+0x40
+                ottla_problems{severity="critical",kind="connector",} 1+0x40
+                ottla_problems{severity="warning",kind="lag",} 1+0x40
                 ottla_mirror_left_behind_records{} 1+0x40
                 ottla_tier_lag_seconds{} 1801+0x40
                 ottla_tier_unstored_seconds{} 7201+0x40

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -136,11 +137,17 @@ public final class Settings {
                     .withoutEffect(names);
         }
         List<String> warnings = new ArrayList<>();
+        Set<String> unknown = new TreeSet<>(resource.type() == ConfigResource.Type.BROKER ? names : List.of());
         for (Setting setting : names.isEmpty() ? List.<Setting>of() : visible()) {
             if (names.contains(setting.name())) {
+                unknown.remove(setting.name());
                 withoutEffect(setting.name(), setting.documentation()).ifPresent(warnings::add);
             }
         }
+        // A node describes the settings of its listeners and of its parts only once they are set.
+        unknown.stream()
+                .filter(name -> !name.startsWith("listener.name.") && !name.startsWith("ottla."))
+                .forEach(name -> warnings.add(name + " is no setting of a node, so only a plugin can read it."));
         return warnings;
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.parts;
 
+import io.ottla.limits.clients.ClientLoads;
 import io.ottla.web.metrics.BrokerStats;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,9 @@ public interface ClusterFacts {
     /** A topic's {@code cleanup.policy}: its own, or else the default. */
     String cleanupPolicy(String topic);
 
+    /** A topic's id; empty if there is no such topic. */
+    String topicId(String topic);
+
     /** The brokers that go on leading although this node cannot reach them. Its parts should leave their work to other nodes. */
     List<Integer> lostLeaders();
 
@@ -36,6 +40,9 @@ public interface ClusterFacts {
 
     /** This node's counters. Some of them block. */
     BrokerStats stats();
+
+    /** The load of this node's clients. */
+    ClientLoads clients();
 
     /** How people tell this cluster from others. The name is null if it has none. */
     record Label(@Nullable String name, String colour) {}

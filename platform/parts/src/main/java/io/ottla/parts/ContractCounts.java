@@ -5,7 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,9 @@ public final class ContractCounts implements AutoCloseable {
     /** When each topic of the counts was last in the log. */
     private final Map<String, Long> loggedAtMs = new HashMap<>();
 
-    private record Key(String topic, String cause, boolean refused) {}
+    private final UnaryOperator<String> idOf;
+
+    private record Key(String topic, String topicId, String cause, boolean refused) {}
 
     /**
      * The records of one topic and cause.
@@ -56,18 +59,22 @@ public final class ContractCounts implements AutoCloseable {
         }
     }
 
-    private ContractCounts() {}
+    private ContractCounts(UnaryOperator<String> idOf) {
+        this.idOf = idOf;
+    }
 
     /** The node's instance. */
     public static ContractCounts of(PartContext node) {
-        return node.shared(ContractCounts.class, ContractCounts::new);
+        return node.shared(
+                ContractCounts.class,
+                () -> new ContractCounts(topic -> node.facts().topicId(topic)));
     }
 
     /** Counts records that a client has sent just now. Most clients show no reason, so a topic's first one in each minute is logged. */
     public synchronized void add(
             String topic, String cause, boolean refused, long records, String client, String reason) {
-        boolean fits = counts.size() < MAX_COUNTS || counts.containsKey(new Key(topic, cause, refused));
-        Key key = new Key(fits ? topic : "", cause, refused);
+        Key own = new Key(topic, idOf.apply(topic), cause, refused);
+        Key key = counts.size() < MAX_COUNTS || counts.containsKey(own) ? own : new Key("", "", cause, refused);
         List<String> clients = List.of(client.substring(0, Math.min(client.length(), MAX_CLIENT_CHARS)));
         counts.merge(
                 key,
@@ -90,14 +97,15 @@ public final class ContractCounts implements AutoCloseable {
         return text.replaceAll("\\p{Cc}", " ");
     }
 
-    /** Forgets the topics that are gone. */
-    public synchronized void retainTopics(Predicate<String> exists) {
-        counts.keySet().removeIf(key -> !key.topic().isEmpty() && !exists.test(key.topic()));
-        loggedAtMs.keySet().removeIf(topic -> !topic.isEmpty() && !exists.test(topic));
+    /** Forgets the topics that are gone, or were created anew. */
+    public synchronized void forgetDeletedTopics() {
+        counts.keySet().removeIf(key -> !key.topicId().equals(idOf.apply(key.topic())));
+        loggedAtMs.keySet().retainAll(counts.keySet().stream().map(Key::topic).collect(Collectors.toSet()));
     }
 
     /** All counts, in no order. */
     public synchronized List<Count> all() {
+        forgetDeletedTopics();
         return new ArrayList<>(counts.values());
     }
 

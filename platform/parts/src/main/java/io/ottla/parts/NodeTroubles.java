@@ -43,10 +43,19 @@ public final class NodeTroubles implements AutoCloseable {
         for (var source : sources.entrySet()) {
             all = all.thenCombine(
                     ask(source.getKey(), source.getValue()),
-                    (some, more) -> Stream.concat(some.stream(), more.stream().limit(MAX_OF_A_SOURCE))
+                    (some, more) -> Stream.concat(some.stream(), bounded(source.getKey(), more))
                             .toList());
         }
         return all;
+    }
+
+    private static Stream<Trouble> bounded(String subject, List<Trouble> troubles) {
+        int more = troubles.size() - MAX_OF_A_SOURCE;
+        return more <= 0
+                ? troubles.stream()
+                : Stream.concat(
+                        troubles.stream().limit(MAX_OF_A_SOURCE),
+                        unknown(subject, more + " more have problems, and are not named").stream());
     }
 
     private static CompletableFuture<List<Trouble>> ask(

@@ -22,6 +22,10 @@ public record Trouble(
     public static final String APPLICATION = "application";
     /** A group's lag only grows. */
     public static final String LAG = "lag";
+    /** A queue has old jobs and no worker. The name is its group. */
+    public static final String QUEUE = "queue";
+    /** A queue has dead letters that are neither redriven nor dismissed. The name is its group. */
+    public static final String DEAD_LETTERS = "dead_letters";
     /** An open transaction holds back the readers of a topic. */
     public static final String TRANSACTION = "transaction";
     /** Scheduled records are due, and cannot be delivered. The name is their topic. */

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class Connection {
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    final ConnectionLoad load = new ConnectionLoad();
+
     private final SocketChannel channel;
     private final Footprint footprint;
     private int requests;

@@ -69,7 +69,8 @@ final class ConnectionWatch extends Inet.AbstractSocketOptionV2 {
     WireStage wire(InetSocketAddress remote, boolean tls) {
         Footprint footprint =
                 find(remote).map(Connection::footprint).orElseGet(() -> new Footprint(budget, remote.getAddress()));
-        return new WireStage(footprint, tls, this::makeWay);
+        return new WireStage(
+                footprint, find(remote).map(open -> open.load).orElseGet(ConnectionLoad::new), tls, this::makeWay);
     }
 
     /** On a full port, a new connection takes the place of a stranger's. */

@@ -9,6 +9,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.stream.StreamTcpException;
+import io.ottla.limits.clients.ClientLoads;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +33,7 @@ public final class Exchange {
     private volatile boolean crossSite;
     private volatile boolean admitted;
     private volatile boolean streams;
+    private volatile String caller = Caller.ANONYMOUS;
     private boolean responded;
 
     Exchange(HttpRequest request, ConnectionWatch watch) {
@@ -123,6 +125,16 @@ public final class Exchange {
     void admitted(boolean bodyIsComplete) {
         admitted = true;
         become(bodyIsComplete ? Footprint.Role.WORKING : Footprint.Role.USER);
+    }
+
+    /** The gate has found out who calls. */
+    void calledBy(String known) {
+        caller = known;
+    }
+
+    /** Counts the request for its client. */
+    void count(ClientLoads loads, HttpRequest request, HttpResponse response) {
+        connection.ifPresent(open -> open.load.answered(loads, caller, request, response));
     }
 
     /** A route holds another piece of the body. {@code refuse} fails the body. */

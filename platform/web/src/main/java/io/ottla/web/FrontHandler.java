@@ -12,6 +12,7 @@ import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Route;
 import akka.japi.function.Function;
 import akka.stream.javadsl.Flow;
+import io.ottla.limits.clients.ClientLoads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,10 +30,17 @@ final class FrontHandler {
     private final Gate gate;
     private final ConnectionWatch watch;
     private final Admission admission;
+    private final ClientLoads loads;
     private volatile @Nullable Function<HttpRequest, CompletionStage<HttpResponse>> routes;
 
     FrontHandler(
-            ActorSystem<?> system, List<RouteSource> sources, HttpLimits limits, Gate gate, ConnectionWatch watch) {
+            ActorSystem<?> system,
+            List<RouteSource> sources,
+            HttpLimits limits,
+            Gate gate,
+            ConnectionWatch watch,
+            ClientLoads loads) {
+        this.loads = loads;
         this.system = system;
         this.sources = List.copyOf(sources);
         this.limits = limits;
@@ -43,11 +51,12 @@ final class FrontHandler {
     /** Serves one connection, one request at a time. */
     Flow<HttpRequest, HttpResponse, NotUsed> flow() {
         return Flow.fromGraph(new ExchangeStage(watch))
-                .mapAsync(
-                        1, request -> answer(request).thenApply(response -> outgoing(response, Exchange.of(request))));
+                .mapAsync(1, request -> answer(request).thenApply(response -> outgoing(request, response)));
     }
 
-    private HttpResponse outgoing(HttpResponse response, Exchange exchange) {
+    private HttpResponse outgoing(HttpRequest request, HttpResponse response) {
+        Exchange exchange = Exchange.of(request);
+        exchange.count(loads, request, response);
         exchange.responding(response);
         return ResponseBody.watched(admission.closingIfCrowded(response), exchange);
     }
@@ -82,6 +91,7 @@ final class FrontHandler {
     }
 
     private CompletionStage<HttpResponse> routed(HttpRequest request) throws Exception {
+        Exchange.of(request).calledBy(Caller.of(request));
         if (!Gate.isPublic(request)) {
             Exchange.of(request).admitted(request.entity().isStrict());
         }

@@ -4,6 +4,7 @@ import akka.Done;
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.settings.ServerSettings;
+import io.ottla.limits.clients.ClientLoads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -48,10 +49,10 @@ public final class HttpFront {
             List<RouteSource> sources,
             HttpLimits limits,
             FrontAccess access) {
-        return start(system, host, port, sources, limits, access, new HttpMemory());
+        return start(system, host, port, sources, limits, access, new HttpMemory(), new ClientLoads(System::nanoTime));
     }
 
-    /** Binds the address and serves the sources' routes, within memory that other ports may share. */
+    /** Binds the address and serves the sources' routes, within memory and with counts of clients that other ports may share. */
     public static CompletionStage<HttpFront> start(
             ActorSystem<?> system,
             String host,
@@ -59,7 +60,8 @@ public final class HttpFront {
             List<RouteSource> sources,
             HttpLimits limits,
             FrontAccess access,
-            HttpMemory memory) {
+            HttpMemory memory,
+            ClientLoads loads) {
         DefaultTls.defer();
         ConnectionWatch watch = new ConnectionWatch(limits, memory.connections, System::nanoTime);
         return new BoundedHttp(
@@ -68,7 +70,7 @@ public final class HttpFront {
                         access.tls(),
                         new HeadStage(memory.heads, watch),
                         watch,
-                        new FrontHandler(system, sources, limits, access.gate(), watch).flow())
+                        new FrontHandler(system, sources, limits, access.gate(), watch, loads).flow())
                 .bind(host, port)
                 .handle((binding, failure) -> {
                     if (failure != null) {

@@ -23,10 +23,12 @@ final class WireStage extends GraphStage<BidiShape<ByteString, ByteString, ByteS
     private final BidiShape<ByteString, ByteString, ByteString, ByteString> shape =
             BidiShape.of(fromServer, toSocket, fromSocket, toServer);
     private final Footprint footprint;
+    private final ConnectionLoad load;
     private final boolean tls;
     private final Runnable onOpen;
 
-    WireStage(Footprint footprint, boolean tls, Runnable onOpen) {
+    WireStage(Footprint footprint, ConnectionLoad load, boolean tls, Runnable onOpen) {
+        this.load = load;
         this.footprint = footprint;
         this.tls = tls;
         this.onOpen = onOpen;
@@ -52,6 +54,7 @@ final class WireStage extends GraphStage<BidiShape<ByteString, ByteString, ByteS
                 public void onPush() {
                     ByteString bytes = grab(fromSocket);
                     footprint.received(bytes.size());
+                    load.received(bytes.size());
                     push(toServer, bytes);
                 }
             });
@@ -60,6 +63,7 @@ final class WireStage extends GraphStage<BidiShape<ByteString, ByteString, ByteS
                 public void onPush() {
                     ByteString bytes = grab(fromServer);
                     pushedBytes = bytes.size();
+                    load.sent(pushedBytes);
                     if (pushedBytes > SMALL_OUTPUT_BYTES) {
                         footprint.blocked();
                     }

@@ -3,6 +3,7 @@ package io.ottla.web;
 import akka.Done;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
+import io.ottla.limits.clients.ClientLoads;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,7 +32,15 @@ public final class RunningFront implements AutoCloseable {
             List<RouteSource> sources,
             HttpMemory memory) {
         system = ActorSystem.create(Behaviors.empty(), "http-test");
-        front = await(HttpFront.start(system, "127.0.0.1", 0, sources, limits, access.apply(system), memory));
+        front = await(HttpFront.start(
+                system,
+                "127.0.0.1",
+                0,
+                sources,
+                limits,
+                access.apply(system),
+                memory,
+                new ClientLoads(System::nanoTime)));
     }
 
     public static RunningFront serving(RouteSource... sources) {

@@ -4,7 +4,10 @@ import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
+import io.ottla.limits.conventions.OwnField;
+import io.ottla.limits.level.Release;
 import io.ottla.protocol.Broker;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -31,6 +34,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
 
     private final Broker broker;
     private final List<ApiVersionRange> served;
+    private final Subscriptions subscriptions = new Subscriptions();
     private final RefusedClients refused = new RefusedClients();
 
     private ApiVersionsHandler(Broker broker, List<ApiVersionRange> served) {
@@ -66,7 +70,15 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
         }
         ApiVersionsResponseData response = new ApiVersionsResponseData();
         MetadataImage image = broker.metadata().image();
+        context.connection().client().uses(request.clientSoftwareName(), request.clientSoftwareVersion());
+        if (OwnField.of(request, 1).isPresent()) {
+            OwnField.put(response, Release.VERSION.getBytes(StandardCharsets.UTF_8));
+        }
+        boolean hasSubscriptions = !subscriptions.in(image).isEmpty();
         for (ApiVersionRange range : served) {
+            if (!hasSubscriptions && Subscriptions.APIS.contains(range.api())) {
+                continue;
+            }
             response.apiKeys()
                     .add(new ApiVersion()
                             .setApiKey(range.api().id)

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -47,6 +48,14 @@ record Audited<Q extends ApiMessage, S extends ApiMessage>(Broker broker, ApiHan
             case DELETE_ACLS -> of(broker, handler, SecurityTrail::aclsDeleted);
             case ALTER_USER_SCRAM_CREDENTIALS -> of(broker, handler, SecurityTrail::usersChanged);
             case ALTER_CLIENT_QUOTAS -> of(broker, handler, SecurityTrail::quotasChanged);
+            case OFFSET_COMMIT -> of(broker, handler, GroupTrail::committed);
+            case OFFSET_DELETE -> of(broker, handler, GroupTrail::offsetsDeleted);
+            case ALTER_SHARE_GROUP_OFFSETS -> of(broker, handler, GroupTrail::queueReset);
+            case DELETE_SHARE_GROUP_OFFSETS -> of(broker, handler, GroupTrail::queueOffsetsDeleted);
+            case DELETE_GROUPS -> of(broker, handler, GroupTrail::deleted);
+            case ELECT_LEADERS -> of(broker, handler, ClusterTrail::elected);
+            case UPDATE_FEATURES -> of(broker, handler, ClusterTrail::levelsChanged);
+            case UNREGISTER_BROKER -> of(broker, handler, ClusterTrail::unregistered);
             default -> handler;
         };
     }
@@ -69,6 +78,10 @@ record Audited<Q extends ApiMessage, S extends ApiMessage>(Broker broker, ApiHan
 
     @Override
     public void handle(RequestContext context, Q request, Reply<S> reply) {
+        if (request instanceof OffsetCommitRequestData commit && !GroupTrail.isReset(context, commit)) {
+            handler.handle(context, request, reply);
+            return;
+        }
         handler.handle(context, request, response -> {
             try {
                 AuditLog.Author author = context.author(broker);

@@ -58,6 +58,37 @@ public interface ClientConnection {
     /** Closes the connection after what is already answered (an error to a request that takes no response). */
     void closeAfterReplies();
 
+    /** What the connection knows of its client. Use it on the event loop. */
+    default Client client() {
+        return new Client() {};
+    }
+
+    /** The client's own port; 0 if it is unknown. */
+    default int clientPort() {
+        return 0;
+    }
+
+    /** The client of a connection. */
+    interface Client {
+        /** It has named its library. */
+        default void uses(String name, String version) {}
+
+        /** Empty until it has named one. */
+        default String softwareName() {
+            return "";
+        }
+
+        /** Empty until it has named one. */
+        default String softwareVersion() {
+            return "";
+        }
+
+        /** Notes a commit of offsets without a member, and returns whether it is this connection's first for the group. */
+        default boolean commitsFirstTo(String group) {
+            return true;
+        }
+    }
+
     /** Something scheduled that may be called off. */
     interface Cancellable {
         /** Calls it off; harmless when it ran already. */

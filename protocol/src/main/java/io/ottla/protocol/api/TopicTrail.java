@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -79,6 +80,10 @@ final class TopicTrail {
                 .forEach(topic -> topic.partitions()
                         .forEach(one ->
                                 asked.put(new TopicPartition(topic.name(), one.partitionIndex()), one.offset())));
+        // A cut before the offset 0 is a dry run.
+        if (Set.copyOf(asked.values()).equals(Set.of(0L))) {
+            return;
+        }
         for (var topic : response.topics()) {
             byOutcome(
                     trail,
@@ -136,7 +141,7 @@ final class TopicTrail {
     }
 
     /** The partitions of a topic that have the same outcome share a line. */
-    private static <P> void byOutcome(
+    static <P> void byOutcome(
             Audited.Trail trail,
             Collection<P> partitions,
             Function<P, Short> errorCode,

@@ -33,8 +33,8 @@ public final class ApiMetrics {
     }
 
     /** Counts every error code in a response, NONE included. */
-    public void countErrors(ApiMessage response) {
-        ResponseErrors.count(response, errors);
+    public boolean countErrors(ApiMessage response) {
+        return ResponseErrors.count(response, errors);
     }
 
     /** Counts a request that failed without a response, as UNKNOWN_SERVER_ERROR. */

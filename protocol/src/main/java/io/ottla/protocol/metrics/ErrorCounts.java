@@ -18,13 +18,14 @@ public final class ErrorCounts {
 
     private final AtomicLongArray byCode = new AtomicLongArray(HIGHEST_CODE - LOWEST_CODE + 1);
 
-    /** Counts one code. An undefined code counts as UNKNOWN_SERVER_ERROR, which is how clients read it. */
-    public void add(short code) {
+    /** Counts one code, and returns whether it is an error. An undefined code counts as UNKNOWN_SERVER_ERROR, which is how clients read it. */
+    public boolean add(short code) {
         if (code == Errors.NONE.code()) {
             none.increment();
         } else {
             byCode.incrementAndGet(code < LOWEST_CODE || code > HIGHEST_CODE ? 0 : code - LOWEST_CODE);
         }
+        return code != Errors.NONE.code();
     }
 
     /** The counts by error name, of the errors that were sent at least once. */

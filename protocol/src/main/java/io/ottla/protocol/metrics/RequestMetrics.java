@@ -1,5 +1,6 @@
 package io.ottla.protocol.metrics;
 
+import io.ottla.limits.clients.ClientLoads;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +15,7 @@ public final class RequestMetrics {
     private final ConcurrentMap<ApiKeys, ApiMetrics> byApi = new ConcurrentHashMap<>();
     private final TrafficMetrics traffic = new TrafficMetrics();
     private final QuotaMetrics quotas = new QuotaMetrics();
+    private final ClientLoads clients = new ClientLoads(System::nanoTime);
     private final ApiMetrics consumerFetches = new ApiMetrics(new ErrorCounts());
     private final ApiMetrics followerFetches = new ApiMetrics(new ErrorCounts());
     private final ConcurrentMap<String, Integer> connectionsByListener = new ConcurrentHashMap<>();
@@ -67,6 +69,11 @@ public final class RequestMetrics {
     /** What is written to and read from topics. */
     public TrafficMetrics traffic() {
         return traffic;
+    }
+
+    /** The load of each client. The HTTP port counts here too. */
+    public ClientLoads clients() {
+        return clients;
     }
 
     /** The throttled requests and connections. */

@@ -24,34 +24,35 @@ final class ResponseErrors {
 
     private ResponseErrors() {}
 
-    static void count(Message message, ErrorCounts counts) {
+    /** Returns whether any code is an error. */
+    static boolean count(Message message, ErrorCounts counts) {
         if (message instanceof FetchResponseData fetch) {
-            countFetch(fetch, counts);
-            return;
+            return countFetch(fetch, counts);
         }
+        boolean any = false;
         for (Method accessor : ACCESSORS.computeIfAbsent(message.getClass(), ResponseErrors::accessors)) {
             Object value = read(accessor, message);
             if (value instanceof Short code) {
-                counts.add(code);
+                any |= counts.add(code);
             } else if (value instanceof Collection<?> elements) {
                 for (Object element : elements) {
-                    if (element instanceof Message nested) {
-                        count(nested, counts);
-                    }
+                    any |= element instanceof Message nested && count(nested, counts);
                 }
             }
         }
+        return any;
     }
 
-    private static void countFetch(FetchResponseData fetch, ErrorCounts counts) {
-        counts.add(fetch.errorCode());
+    private static boolean countFetch(FetchResponseData fetch, ErrorCounts counts) {
+        boolean any = counts.add(fetch.errorCode());
         for (int topic = 0; topic < fetch.responses().size(); topic++) {
             List<FetchResponseData.PartitionData> partitions =
                     fetch.responses().get(topic).partitions();
             for (int partition = 0; partition < partitions.size(); partition++) {
-                counts.add(partitions.get(partition).errorCode());
+                any |= counts.add(partitions.get(partition).errorCode());
             }
         }
+        return any;
     }
 
     private static List<Method> accessors(Class<?> type) {

@@ -23,6 +23,7 @@ import io.ottla.protocol.net.responses.OutdatedSliceException;
 import io.ottla.protocol.net.responses.ResponseSender;
 import io.ottla.protocol.net.sockets.ChosenReads;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -82,6 +83,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     private final LongConsumer chargeHeap;
     private final Misrouting misrouting = new Misrouting();
 
+    private final ConnectedClient client;
     private Caller caller;
     private @Nullable Authentication authentication;
     private Phase phase = Phase.SERVING;
@@ -95,6 +97,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
         this.channel = channel;
         this.caller = caller;
         this.id = id;
+        this.client = new ConnectedClient(port.metrics().clients());
         this.tasks = new ConnectionTasks(channel, this::fail);
         this.frames = new FrameDecoder(
                 channel.alloc(),
@@ -126,6 +129,21 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
         return caller;
     }
 
+    @Override
+    public ConnectedClient client() {
+        return client;
+    }
+
+    @Override
+    public int clientPort() {
+        return channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getPort() : 0;
+    }
+
+    /** Whether it is another node's. */
+    boolean isOfCluster() {
+        return ofCluster || caller.node();
+    }
+
     RequestIntake requests() {
         return requests;
     }
@@ -137,6 +155,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     @Override
     public void mute(long delayMs) {
         motion.mute();
+        client.throttled(delayMs);
         tasks.onEventLoop(() -> schedule(this::unmute, delayMs));
     }
 

@@ -6,6 +6,7 @@ import io.ottla.protocol.net.frames.ParsedRequest;
 import io.ottla.protocol.net.frames.RequestFrame;
 import io.ottla.protocol.net.responses.Exchange;
 import io.ottla.protocol.net.responses.ResponseSender;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +66,10 @@ final class RequestIntake {
         Exchange exchange = open(call, version, frame, call.wantsResponse());
         RequestContext context =
                 RequestContext.arriving(version, call.header().clientId(), connection.caller(), connection, frame);
+        // A client asks for the versions before its login, so that would count for another user.
+        if (call.api() != ApiKeys.API_VERSIONS && !call.isFollowerFetch() && !connection.isOfCluster()) {
+            exchange.countFor(connection.client().meter(context));
+        }
         if (!RequestDispatcher.dispatch(call, context, exchange, frame)) {
             metrics.of(call.api()).failed();
             connection.closeAfterReplies();

@@ -22,12 +22,20 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.ElectLeadersResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.apache.kafka.common.message.UpdateFeaturesResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -42,9 +50,9 @@ class AuditedTest {
             "API_VERSIONS|SASL_.*|FETCH|OFFSET_FOR_LEADER_EPOCH|LIST_.*|DESCRIBE_.*|.*_DESCRIBE";
     private static final String OF_RECORDS_AND_GROUPS =
             "PRODUCE|INIT_PRODUCER_ID|ADD_PARTITIONS_TO_TXN|END_TXN|TXN_OFFSET_COMMIT|WRITE_TXN_MARKERS"
-                    + "|(JOIN|SYNC|LEAVE)_GROUP|DELETE_GROUPS|((CONSUMER|SHARE)_GROUP_)?HEARTBEAT|OFFSET_(COMMIT|FETCH|DELETE)"
-                    + "|SHARE_(FETCH|ACKNOWLEDGE)|.*_SHARE_GROUP_(OFFSETS|STATE|STATE_SUMMARY)|STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE";
-    private static final String OF_NODES = "ELECT_LEADERS|UNREGISTER_BROKER|UPDATE_FEATURES";
+                    + "|(JOIN|SYNC|LEAVE)_GROUP|((CONSUMER|SHARE)_GROUP_)?HEARTBEAT|OFFSET_FETCH"
+                    + "|SHARE_(FETCH|ACKNOWLEDGE)|.*_SHARE_GROUP_(STATE|STATE_SUMMARY)|STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE";
+
     private static final String LOGGING_THEMSELVES =
             "(CREATE|RENEW|EXPIRE)_DELEGATION_TOKEN|METADATA|FIND_COORDINATOR|ADD_OFFSETS_TO_TXN|STREAMS_GROUP_HEARTBEAT";
 
@@ -69,13 +77,15 @@ class AuditedTest {
 
     @Test
     void eachApiIsAuditedOrListedHere() {
-        String listed = String.join("|", READING, OF_RECORDS_AND_GROUPS, OF_NODES, LOGGING_THEMSELVES);
+        String listed = String.join("|", READING, OF_RECORDS_AND_GROUPS, LOGGING_THEMSELVES);
 
         assertThat(CompatibilityTableTest.served().all())
-                .allSatisfy(
-                        handler -> assertThat(handler.versions().api().name().matches(listed))
-                                .as(handler.versions().api().name)
-                                .isNotEqualTo(handler instanceof Audited));
+                .allSatisfy(handler -> assertThat(
+                                handler.versions().api().name().matches(listed))
+                        .as(handler.versions().api().name)
+                        .isNotEqualTo(
+                                (handler instanceof WrongCoordinator<?, ?> watch ? watch.handler() : handler)
+                                        instanceof Audited));
     }
 
     @Test
@@ -94,6 +104,55 @@ class AuditedTest {
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("made DeleteTopic NONE"),
                         line -> assertThat(line).startsWith("may have made DeleteTopic REQUEST_TIMED_OUT"));
+    }
+
+    @Test
+    void aResetIsLoggedAndAMembersCommitIsNot() {
+        var request = new OffsetCommitRequestData()
+                .setGroupId("billing")
+                .setTopics(List.of(new OffsetCommitRequestData.OffsetCommitRequestTopic()
+                        .setName("orders")
+                        .setPartitions(List.of(
+                                new OffsetCommitRequestData.OffsetCommitRequestPartition().setCommittedOffset(17)))));
+        var response = new OffsetCommitResponseData()
+                .setTopics(List.of(new OffsetCommitResponseData.OffsetCommitResponseTopic()
+                        .setName("orders")
+                        .setPartitions(List.of(new OffsetCommitResponseData.OffsetCommitResponsePartition()))));
+
+        answer(request.setGenerationIdOrMemberEpoch(3), response);
+        answer(request.setGenerationIdOrMemberEpoch(-1), response);
+
+        assertThat(lines()).containsExactly("made SetOffsets billing with topic=orders, offset.0=17");
+    }
+
+    @Test
+    void deletedGroupsElectionsAndLevelsAreLogged() {
+        var deleted = new DeleteGroupsResponseData();
+        deleted.results().add(new DeleteGroupsResponseData.DeletableGroupResult().setGroupId("billing"));
+        var elected = new ElectLeadersResponseData.ReplicaElectionResult()
+                .setTopic("orders")
+                .setPartitionResult(List.of(
+                        new ElectLeadersResponseData.PartitionResult().setPartitionId(1),
+                        new ElectLeadersResponseData.PartitionResult()
+                                .setErrorCode(Errors.ELECTION_NOT_NEEDED.code())));
+        var raise = new UpdateFeaturesRequestData();
+        raise.featureUpdates()
+                .add(new UpdateFeaturesRequestData.FeatureUpdateKey()
+                        .setFeature("ottla.version")
+                        .setMaxVersionLevel((short) 6));
+
+        answer(new DeleteGroupsRequestData(), deleted);
+        answer(
+                new ElectLeadersRequestData().setElectionType((byte) 1),
+                new ElectLeadersResponseData().setReplicaElectionResults(List.of(elected)));
+        answer(raise.setValidateOnly(true), new UpdateFeaturesResponseData());
+        answer(raise.setValidateOnly(false), new UpdateFeaturesResponseData());
+
+        assertThat(lines())
+                .containsExactly(
+                        "made DeleteGroup billing",
+                        "made ElectLeaders orders with election.1=unclean",
+                        "made ChangeLevel ottla.version with level=6");
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.ottla.server.cli.access.QuotaCommand;
 import io.ottla.server.cli.access.UserCommand;
 import io.ottla.server.cli.apply.ApplyCommand;
 import io.ottla.server.cli.apply.ExportCommand;
+import io.ottla.server.cli.cluster.ClientCommand;
 import io.ottla.server.cli.cluster.ClusterCommand;
 import io.ottla.server.cli.cluster.SettingCommand;
 import io.ottla.server.cli.command.OttlaCommand;
@@ -80,7 +81,7 @@ public final class OttlaCli {
             case "export", "apply" -> addFileCommands();
             case "tier" -> root.addSubcommand(new TierCommand(console));
             case "user", "acl", "quota" -> addSecurityCommands();
-            case "partition", "setting", "transaction" -> addAdministrationCommands();
+            case "partition", "setting", "transaction", "client" -> addAdministrationCommands();
             default -> {
                 addNodeCommands(ottla);
                 root.addSubcommand(TopicCommand.tree(console));
@@ -235,6 +236,7 @@ public final class OttlaCli {
         root.addSubcommand(PartitionCommand.tree(console));
         root.addSubcommand(new SettingCommand(console));
         root.addSubcommand(new TransactionCommand(console));
+        root.addSubcommand(ClientCommand.tree(console));
     }
 
     private void addFileCommands() {

@@ -124,7 +124,7 @@ public final class NodeContracts implements ContractSchemas, AutoCloseable {
                     && image.configs().entrySet().stream()
                             .anyMatch(one -> one.getKey().type() == ConfigResource.Type.TOPIC
                                     && ContractSettings.isOn(one.getValue()));
-            counts.retainTopics(node::hasTopic);
+            counts.forgetDeletedTopics();
         }
         if (inUse && node.hasTopic(RegistrySettings.TOPIC)) {
             checks.refresh();

@@ -3,6 +3,7 @@ package io.ottla.server.http;
 import akka.Done;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
+import io.ottla.limits.clients.ClientLoads;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.listeners.PortClaims;
 import io.ottla.server.stats.NodeStats;
@@ -29,11 +30,13 @@ public final class HttpFronts {
     private final ActorSystem<?> system;
     private final List<RouteSource> sources;
     private final FrontAccess access;
+    private final ClientLoads loads;
     private final HttpMemory memory = new HttpMemory();
     private final List<CompletionStage<HttpFront>> started = new ArrayList<>();
 
     /** Fronts that serve these to those who have access. */
-    public HttpFronts(ActorSystem<?> system, List<RouteSource> sources, FrontAccess access) {
+    public HttpFronts(ActorSystem<?> system, List<RouteSource> sources, FrontAccess access, ClientLoads loads) {
+        this.loads = loads;
         this.system = system;
         this.access = access;
         this.sources = sources.stream().<RouteSource>map(AskedOnce::new).toList();
@@ -76,8 +79,8 @@ public final class HttpFronts {
 
     /** Starts one; it fails when the address is in use. */
     public synchronized CompletionStage<HttpFront> start(HostAndPort address) {
-        CompletionStage<HttpFront> front =
-                HttpFront.start(system, address.host(), address.port(), sources, HttpLimits.defaults(), access, memory);
+        CompletionStage<HttpFront> front = HttpFront.start(
+                system, address.host(), address.port(), sources, HttpLimits.defaults(), access, memory, loads);
         started.add(front);
         return front;
     }

@@ -3,6 +3,7 @@ package io.ottla.server.http;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Directives;
+import io.ottla.limits.clients.ClientLoads;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.lifecycle.Awaits;
@@ -44,7 +45,8 @@ public final class WaitingFront {
                 new HealthRoutes(List.of(new Waiting()), new Waiting()),
                 () -> Directives.complete(
                         JsonError.response(StatusCodes.SERVICE_UNAVAILABLE, "The node is " + REASON)));
-        HttpFronts fronts = new HttpFronts(system, routes, HttpAccess.forProbes(settings, security));
+        HttpFronts fronts = new HttpFronts(
+                system, routes, HttpAccess.forProbes(settings, security), new ClientLoads(System::nanoTime));
         // When a wait fails, the actor system ends and takes the server with it.
         Awaits.doneUnlessEnded(fronts.start(http), end);
         T result = Awaits.doneUnlessEnded(stage, end);

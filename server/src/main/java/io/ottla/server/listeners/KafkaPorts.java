@@ -7,6 +7,7 @@ import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiHandlers;
+import io.ottla.protocol.api.Subscriptions;
 import io.ottla.protocol.api.cluster.ClusterHandlers;
 import io.ottla.protocol.api.config.ConfigHandlers;
 import io.ottla.protocol.api.group.GroupHandlers;
@@ -14,6 +15,7 @@ import io.ottla.protocol.api.records.DataHandlers;
 import io.ottla.protocol.api.security.SecurityHandlers;
 import io.ottla.protocol.api.share.ShareHandlers;
 import io.ottla.protocol.api.streams.StreamsHandlers;
+import io.ottla.protocol.api.telemetry.TelemetryHandlers;
 import io.ottla.protocol.api.topic.TopicHandlers;
 import io.ottla.protocol.api.transaction.TransactionHandlers;
 import io.ottla.protocol.metrics.RequestMetrics;
@@ -93,6 +95,7 @@ public final class KafkaPorts {
         all.addAll(StreamsHandlers.create(broker));
         all.addAll(ShareHandlers.create(broker, metrics.traffic()));
         all.addAll(TransactionHandlers.create(broker));
+        all.addAll(new TelemetryHandlers(broker, metrics.clients().pushed(), new Subscriptions()).all());
         return ApiHandlers.advertised(
                 broker, Quotas.of(broker, metrics.quotas()).enforcedOn(all));
     }

@@ -13,6 +13,7 @@ import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
+import io.ottla.limits.clients.ClientLoads;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.protocol.Broker;
 import io.ottla.server.Node;
@@ -38,6 +39,7 @@ public final class NodeFacts implements ClusterFacts {
     private final QuorumJournal journal;
     private final Broker broker;
     private final BrokerStats stats;
+    private final ClientLoads clients;
     private final Supplier<List<Integer>> lostLeaders;
     private final Map<Integer, Long> fencedAtMs = new ConcurrentHashMap<>();
 
@@ -47,7 +49,13 @@ public final class NodeFacts implements ClusterFacts {
     private record TopicList(long sequenceNr, int defaultMinInSync, List<Topic> topics) {}
 
     /** Starts to note when brokers are fenced, because the metadata holds no times. */
-    public NodeFacts(ActorSystem<?> system, Broker broker, BrokerStats stats, Supplier<List<Integer>> lostLeaders) {
+    public NodeFacts(
+            ActorSystem<?> system,
+            Broker broker,
+            BrokerStats stats,
+            Supplier<List<Integer>> lostLeaders,
+            ClientLoads clients) {
+        this.clients = clients;
         this.lostLeaders = lostLeaders;
         this.journal = QuorumJournal.get(system.classicSystem());
         this.broker = broker;
@@ -127,6 +135,16 @@ public final class NodeFacts implements ClusterFacts {
         return own != null ? own : String.join(",", broker.settings().get().getList("log.cleanup.policy"));
     }
 
+    @Override
+    public String topicId(String topic) {
+        return broker.metadata()
+                .image()
+                .topics()
+                .topic(topic)
+                .map(found -> found.id().toString())
+                .orElse("");
+    }
+
     private Topic describe(TopicImage topic) {
         MetadataImage image = broker.metadata().image();
         int minInSync = TopicSettings.minInSyncReplicas(
@@ -177,6 +195,11 @@ public final class NodeFacts implements ClusterFacts {
             }
         }
         return open;
+    }
+
+    @Override
+    public ClientLoads clients() {
+        return clients;
     }
 
     @Override

@@ -110,7 +110,8 @@ class TopicReadersTest {
                         Optional.of(isMember ? Set.of("ops") : Set.of()));
                 assertThat(row.allowed() && covers(row.from(), address) && !covers(row.except(), address))
                         .as("%s reads %s from %s under %s", user, topic, address, acls)
-                        .isEqualTo(authorizer.allows(caller, Operation.READ, Resource.topic(topic)));
+                        .isEqualTo(authorizer.allows(caller, Operation.READ, Resource.topic(topic))
+                                && authorizer.allows(caller, Operation.DESCRIBE, Resource.topic(topic)));
             }
         }
     }

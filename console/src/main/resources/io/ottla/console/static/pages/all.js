@@ -1,6 +1,7 @@
 // Every page but the overview. The first view does not wait for them.
 export { AccessPage } from './cluster/access.js';
 export { BalancePage } from './cluster/balance.js';
+export { ClientPage, ClientsPage } from './cluster/clients.js';
 export { NodePage, NodesPage } from './cluster/nodes.js';
 export { TransactionsPage } from './cluster/transactions.js';
 export { ConnectorPage } from './connectors/connector.js';

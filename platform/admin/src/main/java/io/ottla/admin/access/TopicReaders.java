@@ -108,7 +108,9 @@ public final class TopicReaders {
                 .toList();
         Map<String, List<AclBinding>> byPrincipal = covering.stream()
                 .filter(acl -> acl.entry().operation() == AclOperation.READ
-                        || acl.entry().operation() == AclOperation.ALL)
+                        || acl.entry().operation() == AclOperation.ALL
+                        // Without DESCRIBE, a client cannot find the leaders.
+                        || (acl.entry().operation() == AclOperation.DESCRIBE && denies(acl)))
                 .sorted(Comparator.comparing(AclBinding::toString))
                 .collect(Collectors.groupingBy(acl -> acl.entry().principal()));
         List<AclBinding> ofEverybody = byPrincipal.getOrDefault(OTHERS, List.of());

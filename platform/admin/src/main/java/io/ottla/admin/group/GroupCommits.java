@@ -29,9 +29,25 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
  */
 public record GroupCommits(Map<String, GroupPositions> byGroup, boolean complete) {
     private static final int TIMEOUT_MS = 3_000;
+    private static final int GROUPS_PER_MS = 2;
 
     /** Asks all coordinators. Blocks. */
     public static GroupCommits of(Admin admin, Collection<TopicPartition> partitions) {
+        return all(admin).in(partitions);
+    }
+
+    /** Those of them that have offsets in these partitions. */
+    public GroupCommits in(Collection<TopicPartition> partitions) {
+        Set<TopicPartition> chosen = Set.copyOf(partitions);
+        Map<String, GroupPositions> found = new TreeMap<>(byGroup);
+        found.values()
+                .removeIf(positions ->
+                        Collections.disjoint(chosen, positions.offsets().keySet()));
+        return new GroupCommits(found, complete);
+    }
+
+    /** Every group, also one without offsets. Blocks. */
+    public static GroupCommits all(Admin admin) {
         ListGroupsResult listed = admin.listGroups(new ListGroupsOptions().timeoutMs(TIMEOUT_MS));
         boolean complete = KafkaResults.result(listed.errors()).isEmpty() && Visibility.ofCluster(admin);
         // Naming the partitions would multiply them by the groups in the request and in the response.
@@ -40,16 +56,15 @@ public record GroupCommits(Map<String, GroupPositions> byGroup, boolean complete
                 .collect(Collectors.partitioningBy(
                         group -> group.type().equals(Optional.of(GroupType.SHARE)),
                         Collectors.mapping(GroupListing::groupId, Collectors.toList())))
-                .forEach((shared, groups) -> answers.addAll(
-                        new PositionQuery(admin, TIMEOUT_MS).ask(groups, shared).values()));
+                .forEach((shared, groups) ->
+                        answers.addAll(new PositionQuery(admin, TIMEOUT_MS + groups.size() / GROUPS_PER_MS)
+                                .ask(groups, shared)
+                                .values()));
         Map<String, GroupPositions> byGroup = new TreeMap<>();
-        Set<TopicPartition> chosen = Set.copyOf(partitions);
         for (KafkaFuture<GroupPositions> answer : answers) {
             try {
                 GroupPositions positions = KafkaResults.result(answer);
-                if (!Collections.disjoint(chosen, positions.offsets().keySet())) {
-                    byGroup.put(positions.group(), positions);
-                }
+                byGroup.put(positions.group(), positions);
             } catch (ApiException failure) {
                 complete &= failure instanceof GroupIdNotFoundException;
             }

@@ -156,6 +156,7 @@ public final class GroupReset {
         }
         if (positions.shared()) {
             warnings.add("Every record from the new offsets on is delivered anew, even if it was acknowledged.");
+            warnings.add("The leases that workers hold end, and jobs that have become dead letters run again.");
         }
         return warnings;
     }

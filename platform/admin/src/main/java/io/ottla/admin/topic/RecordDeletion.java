@@ -82,6 +82,15 @@ public record RecordDeletion(List<Cut> cuts, String loss) {
                 cuts.put(one, cut);
             }
         }
+        if (!cuts.isEmpty()) {
+            // A cut before the offset 0 deletes nothing, and meets the broker's own checks.
+            apply(
+                    admin,
+                    partitions.getFirst().topic(),
+                    cuts.values().stream()
+                            .map(cut -> new Cut(cut.partition(), 0, 0, cut.end()))
+                            .toList());
+        }
         return cuts.isEmpty()
                 ? new RecordDeletion(List.of(), "No record lies before that place.")
                 : new RecordDeletion(List.copyOf(cuts.values()), loss(cuts, GroupCommits.of(admin, partitions)));

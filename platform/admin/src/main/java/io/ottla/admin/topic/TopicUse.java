@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
@@ -36,10 +37,15 @@ public record TopicUse(
 
     /** Asks about the partitions of one topic. Blocks. What does not answer in time is reported as unknown. */
     public static TopicUse of(Admin admin, List<TopicPartition> partitions) {
+        return of(admin, partitions, () -> GroupCommits.all(admin));
+    }
+
+    /** The same, for a caller that asks about several topics and reads the groups once. */
+    public static TopicUse of(Admin admin, List<TopicPartition> partitions, Supplier<GroupCommits> allGroups) {
         var startsAsked = ask(admin, partitions, OffsetSpec.earliest());
         var endsAsked = ask(admin, partitions, OffsetSpec.latest());
         var newestAsked = ask(admin, partitions, OffsetSpec.maxTimestamp());
-        GroupCommits commits = GroupCommits.of(admin, partitions);
+        GroupCommits commits = allGroups.get().in(partitions);
         Map<TopicPartition, ListOffsetsResultInfo> starts = answer(startsAsked).orElse(Map.of());
         Map<TopicPartition, ListOffsetsResultInfo> ends = answer(endsAsked).orElse(Map.of());
         Long records = between(starts, ends);

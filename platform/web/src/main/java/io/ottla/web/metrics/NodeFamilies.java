@@ -1,5 +1,6 @@
 package io.ottla.web.metrics;
 
+import io.ottla.limits.level.Release;
 import io.ottla.web.metrics.BrokerStats.NodeState;
 import io.ottla.web.metrics.BrokerStats.Quorum;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
@@ -16,6 +17,11 @@ record NodeFamilies(NodeState node, Optional<Quorum> quorum) {
                 "kafka_server_kafkaserver_brokerstate",
                 "1 starting, 2 recovering logs, 3 running, 6 shutting down",
                 node.brokerState());
+        families.add(InfoSnapshot.builder()
+                .name("ottla_build")
+                .help("The version that this node runs")
+                .dataPoint(new InfoSnapshot.InfoDataPointSnapshot(Labels.of("version", Release.VERSION)))
+                .build());
         node.address().ifPresent(address -> families.add(brokerInfo(address)));
         quorum.ifPresent(known -> gatherQuorum(families, known));
     }

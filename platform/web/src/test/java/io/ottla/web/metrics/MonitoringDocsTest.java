@@ -61,6 +61,7 @@ class MonitoringDocsTest {
         all.add(CertificateFamilies.expiry(Map.of()).getMetadata().getName());
         // The tests of Connect, Mirror, scheduled records and the balancer scrape these.
         all.addAll(List.of(
+                "ottla_problems",
                 "ottla_connect_stalled_seconds",
                 "ottla_mirror_stalled_seconds",
                 "ottla_mirror_left_behind_records",

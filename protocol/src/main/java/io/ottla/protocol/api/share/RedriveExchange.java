@@ -9,15 +9,19 @@ import io.ottla.limits.conventions.HandledLetters;
 import io.ottla.limits.conventions.LetterCall;
 import io.ottla.limits.conventions.OwnField;
 import io.ottla.limits.level.Capability;
+import io.ottla.limits.logging.AuditLog;
 import io.ottla.protocol.api.ClusterView;
+import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.partition.Lookup;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /** One ShareAcknowledge with calls on the dead letters of one share partition. It needs no session. */
-record RedriveExchange(ClusterView cluster, String principal, List<SharePartitionId> named) {
+record RedriveExchange(ClusterView cluster, RequestContext context, List<SharePartitionId> named) {
     /** The caller may read the group. The answer comes when the share partition has stored its changes. */
     void start(ByteBuffer field, Reply<ShareAcknowledgeResponseData> reply) {
         List<LetterCall> calls = LetterCall.read(field).orElse(List.of());
@@ -40,7 +44,10 @@ record RedriveExchange(ClusterView cluster, String principal, List<SharePartitio
                 if (calls.stream().map(LetterCall::source).distinct().allMatch(source -> mayUse(id, source))) {
                     cluster.broker()
                             .shares()
-                            .redrive(principal, id, leader.handle(), calls, done -> reply.complete(response(done)));
+                            .redrive(context.caller().principal().toString(), id, leader.handle(), calls, done -> {
+                                audit(id, calls, done);
+                                reply.complete(response(done));
+                            });
                 } else {
                     reply.complete(refusal(
                             Errors.TOPIC_AUTHORIZATION_FAILED,
@@ -60,6 +67,26 @@ record RedriveExchange(ClusterView cluster, String principal, List<SharePartitio
                         .sources(id.group(), topic)
                         .contains(source)
                 && cluster.allows(Operation.READ, Resource.topic(letters));
+    }
+
+    private void audit(SharePartitionId id, List<LetterCall> calls, ShareDelivery.Redriven done) {
+        IntStream.range(0, done.error() == Errors.NONE ? calls.size() : 0)
+                .filter(index -> done.answers().get(index) == LetterCall.Answer.DONE)
+                .mapToObj(calls::get)
+                .collect(Collectors.groupingBy(
+                        call -> call.kind() == LetterCall.Kind.DISMISS ? "DismissLetters" : "RedriveLetters",
+                        Collectors.counting()))
+                .forEach((action, letters) -> AuditLog.made(
+                        context.author(cluster.broker()),
+                        new AuditLog.Change(action, id.group())
+                                .with(
+                                        "topic",
+                                        cluster.image()
+                                                .topics()
+                                                .name(id.topicId())
+                                                .orElse(""))
+                                .with("partition", id.partition())
+                                .with("letters", letters)));
     }
 
     private static ShareAcknowledgeResponseData response(ShareDelivery.Redriven done) {

@@ -66,8 +66,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
         }
         Optional<ByteBuffer> letters = OwnField.of(request, 1).filter(field -> field.get() == LetterCall.TAG);
         if (refusal.isEmpty() && letters.isPresent()) {
-            new RedriveExchange(cluster, context.caller().principal().toString(), named(request))
-                    .start(letters.get(), reply);
+            new RedriveExchange(cluster, context, named(request)).start(letters.get(), reply);
             return;
         }
         broker.shares().counters().add(ShareCounters.Event.ACKNOWLEDGE, 1);

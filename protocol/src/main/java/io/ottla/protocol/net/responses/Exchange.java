@@ -1,6 +1,7 @@
 package io.ottla.protocol.net.responses;
 
 import io.ottla.actors.reply.Reply;
+import io.ottla.limits.clients.ClientLoads;
 import io.ottla.protocol.fetch.SliceRecords;
 import io.ottla.protocol.net.memory.RequestHeap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -19,6 +20,7 @@ public final class Exchange implements Reply<ApiMessage> {
     private final AtomicReference<@Nullable ApiMessage> answer = new AtomicReference<>();
     private volatile boolean failed;
     private long heapBytes;
+    private ClientLoads.@Nullable Meter meter;
 
     /**
      * What the response needs to know of its request.
@@ -96,6 +98,15 @@ public final class Exchange implements Reply<ApiMessage> {
 
     void holdHeap(long bytes) {
         heapBytes = bytes;
+    }
+
+    /** Counts it for this client, once it is answered. */
+    public void countFor(ClientLoads.Meter client) {
+        meter = client;
+    }
+
+    ClientLoads.@Nullable Meter meter() {
+        return meter;
     }
 
     Request request() {

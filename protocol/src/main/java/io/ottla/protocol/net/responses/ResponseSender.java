@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.util.ReferenceCounted;
 import io.ottla.actors.reply.WakeUps;
+import io.ottla.limits.clients.ClientLoads;
 import io.ottla.protocol.fetch.SliceRecords;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.memory.RequestHeap;
@@ -16,6 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -211,12 +213,27 @@ public final class ResponseSender {
         count(exchange, responseBytes);
     }
 
+    private static boolean hasError(ProduceResponseData response) {
+        for (ProduceResponseData.TopicProduceResponse topic : response.responses()) {
+            for (ProduceResponseData.PartitionProduceResponse partition : topic.partitionResponses()) {
+                if (partition.errorCode() != Errors.NONE.code()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     private void count(Exchange exchange, long responseBytes) {
         Exchange.Request request = exchange.request();
         long nowNanos = System.nanoTime();
         // The Produce handler counts the error codes of its own responses.
-        if (!(exchange.answer() instanceof ProduceResponseData) || exchange.hasFailed()) {
-            metrics.of(request.api()).countErrors(exchange.answer());
+        boolean failed = (exchange.answer() instanceof ProduceResponseData produced && !exchange.hasFailed())
+                ? hasError(produced)
+                : metrics.of(request.api()).countErrors(exchange.answer());
+        ClientLoads.Meter client = exchange.meter();
+        if (client != null) {
+            client.answered(request.bytes(), responseBytes, failed, nowNanos);
         }
         metrics.of(request.api()).completed(request.startedNanos(), nowNanos, request.bytes(), responseBytes);
         if (request.api() == ApiKeys.FETCH) {

@@ -1,5 +1,7 @@
 package io.ottla.server.cli.cluster;
 
+import io.ottla.admin.NodeVersions;
+import io.ottla.clients.ClusterClients;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.options.ClusterName;
@@ -12,6 +14,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
@@ -52,19 +55,39 @@ final class ClusterDescribeCommand implements Callable<Integer> {
      * A registered broker at its advertised address.
      *
      * @param state up; down, when it is not heard of; or draining, when it is being taken out of the cluster
+     * @param version null while it is down, and for 0.4.0
      */
-    record Broker(int id, String host, int port, @Nullable String rack, String state) {}
+    record Broker(
+            int id,
+            String host,
+            int port,
+            @Nullable String rack,
+            String state,
+            @Nullable String version) {}
 
     @Override
     public Integer call() {
-        try (Admin admin = cluster.admin()) {
+        try (Admin admin = cluster.admin();
+                ClusterClients clients = cluster.clients()) {
             DescribeClusterResult result =
                     admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true));
             Node controller = Await.result(result.controller());
             Set<Integer> drained = new DrainedBrokers(admin).ids();
+            Map<Integer, String> versions = NodeVersions.of(
+                    clients,
+                    "ottla-cli",
+                    Await.result(result.nodes()).stream()
+                            .filter(node -> !node.isFenced())
+                            .toList());
             List<Broker> brokers = Await.result(result.nodes()).stream()
                     .sorted(Comparator.comparingInt(Node::id))
-                    .map(node -> new Broker(node.id(), node.host(), node.port(), node.rack(), state(node, drained)))
+                    .map(node -> new Broker(
+                            node.id(),
+                            node.host(),
+                            node.port(),
+                            node.rack(),
+                            state(node, drained),
+                            versions.get(node.id())))
                     .toList();
             Integer controllerId = controller == null || controller.isEmpty() ? null : controller.id();
             Cluster found = new Cluster(
@@ -96,13 +119,14 @@ final class ClusterDescribeCommand implements Callable<Integer> {
     private static void print(PrintStream out, Cluster cluster) {
         out.println("cluster " + cluster.clusterId() + "  (controller " + Words.orDash(cluster.controller()) + ")"
                 + (cluster.name() == null ? "" : "  " + cluster.name()));
-        Table table = new Table("BROKER", "ADDRESS", "RACK", "STATE");
+        Table table = new Table("BROKER", "ADDRESS", "RACK", "STATE", "VERSION");
         cluster.brokers()
                 .forEach(broker -> table.row(
                         broker.id(),
                         new HostAndPort(broker.host(), broker.port()),
                         Words.orDash(broker.rack()),
-                        broker.state()));
+                        broker.state(),
+                        Words.orDash(broker.version())));
         table.print(out);
         if (!cluster.nodesWithoutBroker().isEmpty()) {
             Table others = new Table("NODE", "HOST", "ROLES", "STATE");

@@ -30,7 +30,7 @@ final class ClusterHealthCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode answer = ask();
+        JsonNode answer = askConsole(api, "problems", "problems");
         JsonNode problems = answer.path("problems");
         ClusterName.in(answer)
                 .ifPresent(name -> console.err().println(api.name().called(name).sentence()));
@@ -38,15 +38,16 @@ final class ClusterHealthCommand implements Callable<Integer> {
         return problems.isEmpty() ? 0 : 1;
     }
 
-    private JsonNode ask() {
-        String advice = "this HTTP port has no list of problems; name a node with the role console in --url";
+    /** The answer of one of the console's endpoints, which has a list in this field. */
+    static JsonNode askConsole(ConnectOptions api, String subject, String field) {
+        String advice = "this HTTP port has no list of " + subject + "; name a node with the role console in --url";
         JsonNode answer;
         try {
-            answer = api.send("console API", "GET", "/console/api/problems", "");
+            answer = api.send("console API", "GET", "/console/api/" + subject, "");
         } catch (CommandFailure e) {
             throw String.valueOf(e.getMessage()).contains("(404)") ? new CommandFailure(advice, e) : e;
         }
-        if (!answer.path("problems").isArray()) {
+        if (!answer.path(field).isArray()) {
             throw new CommandFailure(advice);
         }
         return answer;

@@ -6,19 +6,22 @@ import io.ottla.admin.group.QueueCounts;
 import io.ottla.admin.group.StreamsTopics;
 import io.ottla.clients.ClusterClients;
 import io.ottla.server.cli.command.Await;
+import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ottla group describe GROUP...}. */
@@ -27,6 +30,9 @@ import picocli.CommandLine.Parameters;
         description =
                 "Show a group's members, offsets and lag, with a streams group's tasks or a share group's dead letters.")
 final class GroupDescribeCommand implements Callable<Integer> {
+    /** One client sends the requests of so many groups together. */
+    private static final int GROUPS_AT_ONCE = 64;
+
     private final Console console;
 
     @Mixin
@@ -38,8 +44,11 @@ final class GroupDescribeCommand implements Callable<Integer> {
     @Mixin
     private DeliveryOptions deliveries;
 
-    @Parameters(arity = "1..*", paramLabel = "GROUP", description = "The groups.")
-    private List<String> names;
+    @Parameters(arity = "0..*", paramLabel = "GROUP", description = "The groups.")
+    private List<String> names = List.of();
+
+    @Option(names = "--all", description = "All groups.")
+    private boolean all;
 
     GroupDescribeCommand(Console console) {
         this.console = console;
@@ -47,27 +56,47 @@ final class GroupDescribeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (all != names.isEmpty()) {
+            throw new UsageError("give either groups or --all");
+        }
         try (Admin admin = cluster.admin()) {
-            List<GroupReport> groups = new ArrayList<>();
-            for (String name : names) {
-                DescribedGroup group = Groups.existing(cluster, admin, name);
-                if (group.state().equals("NotReady")) {
-                    console.err().println(whyNotReady(admin, group));
-                }
-                groups.add(GroupReport.of(
-                        admin,
-                        group,
-                        group.isShared() ? deliveries.of(cluster, admin, name, console) : partition -> Optional.empty(),
-                        group.isShared() ? jobs(name) : List.of()));
-            }
+            List<String> wanted = all
+                    ? Await.result(admin.listGroups().all()).stream()
+                            .map(GroupListing::groupId)
+                            .sorted()
+                            .toList()
+                    : names;
+            // A group may go between the list and its description.
+            List<GroupReport> groups = wanted.stream()
+                    .gather(Gatherers.mapConcurrent(
+                            GROUPS_AT_ONCE,
+                            name -> all
+                                    ? DescribedGroup.find(admin, name)
+                                    : Optional.of(Groups.existing(cluster, admin, name))))
+                    .flatMap(Optional::stream)
+                    .gather(Gatherers.mapConcurrent(GROUPS_AT_ONCE, group -> report(admin, group)))
+                    .toList();
             output.print(console.out(), groups, out -> groups.forEach(group -> group.print(out)));
             GroupReset.hiddenTopics(admin).ifPresent(console.err()::println);
         }
         return 0;
     }
 
+    private GroupReport report(Admin admin, DescribedGroup group) {
+        if (group.state().equals("NotReady")) {
+            console.err().println(whyNotReady(admin, group));
+        }
+        if (!group.isShared()) {
+            return GroupReport.of(admin, group, _ -> Optional.empty(), List.of());
+        }
+        // Each queue opens connections of its own.
+        synchronized (this) {
+            return GroupReport.of(admin, group, deliveries.of(cluster, admin, group.id(), console), jobs(group.id()));
+        }
+    }
+
     private List<QueueCounts.Partition> jobs(String group) {
-        try (ClusterClients clients = Groups.clients(cluster)) {
+        try (ClusterClients clients = cluster.clients()) {
             return QueueCounts.read(clients, "ottla-cli", group);
         } catch (KafkaException failure) {
             console.err().println("The counts of jobs are unknown: " + failure.getMessage());

@@ -1,5 +1,6 @@
 package io.ottla.server.cli.group;
 
+import io.ottla.admin.group.GroupLags;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
@@ -10,6 +11,7 @@ import io.ottla.server.cli.output.Words;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ottla group list}. */
-@Command(name = "list", description = "List the groups.")
+@Command(name = "list", description = "List the groups with their lag.")
 final class GroupListCommand implements Callable<Integer> {
     private final Console console;
 
@@ -52,18 +54,20 @@ final class GroupListCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** One line of the list; type and state are absent when an old broker does not tell them. */
+    /** One line of the list; type and state are absent when an old broker does not tell them, and the lag while it is unknown. */
     record Row(
             String group,
             @Nullable String type,
             String protocol,
-            @Nullable String state) {
-        static Row of(GroupListing group) {
+            @Nullable String state,
+            @Nullable Long lag) {
+        static Row of(GroupListing group, Map<String, Long> lags) {
             return new Row(
                     group.groupId(),
                     group.type().map(GroupType::toString).orElse(null),
                     group.protocol(),
-                    group.groupState().map(GroupState::toString).orElse(null));
+                    group.groupState().map(GroupState::toString).orElse(null),
+                    lags.get(group.groupId()));
         }
     }
 
@@ -73,8 +77,9 @@ final class GroupListCommand implements Callable<Integer> {
                 .withTypes(known("--type", types, GroupType::parse, GroupType.UNKNOWN))
                 .inGroupStates(known("--state", states, GroupState::parse, GroupState.UNKNOWN));
         try (Admin admin = cluster.admin()) {
+            Map<String, Long> lags = GroupLags.ofAll(admin);
             List<Row> rows = Await.result(admin.listGroups(wanted).all()).stream()
-                    .map(Row::of)
+                    .map(group -> Row.of(group, lags))
                     .sorted(Comparator.comparing(Row::group))
                     .toList();
             output.print(console.out(), rows, out -> table(rows).print(out));
@@ -95,10 +100,15 @@ final class GroupListCommand implements Callable<Integer> {
     }
 
     private static Table table(List<Row> rows) {
-        Table table = new Table("GROUP", "TYPE", "PROTOCOL", "STATE");
+        Table table = new Table("GROUP", "TYPE", "PROTOCOL", "STATE", "LAG");
         for (Row row : rows) {
             String protocol = row.protocol().isEmpty() ? "-" : row.protocol();
-            table.row(row.group(), Words.orDash(row.type()), protocol, Words.orDash(row.state()));
+            table.row(
+                    row.group(),
+                    Words.orDash(row.type()),
+                    protocol,
+                    Words.orDash(row.state()),
+                    Words.orDash(row.lag()));
         }
         return table;
     }

@@ -86,7 +86,7 @@ final class GroupRedriveCommand implements Callable<Integer> {
                 Optional.ofNullable(from).map(text -> times.parse("--from", text)),
                 Optional.ofNullable(until).map(text -> times.parse("--until", text)));
         try (Admin admin = cluster.admin();
-                ClusterClients clients = Groups.clients(cluster)) {
+                ClusterClients clients = cluster.clients()) {
             if (!Groups.existing(cluster, admin, group).isShared()) {
                 throw new CommandFailure("group '" + group + "' is not a share group, so it has no dead letters");
             }

@@ -3,13 +3,11 @@ package io.ottla.server.cli.group;
 import io.ottla.admin.group.DescribedGroup;
 import io.ottla.admin.group.GroupPositions;
 import io.ottla.admin.group.GroupReset;
-import io.ottla.clients.ClusterClients;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.Proposals;
 import io.ottla.server.cli.output.Words;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -33,12 +31,6 @@ final class Groups {
         described.ifPresent(found -> requireIdle(found, shared));
         return GroupPositions.read(
                 admin, group, described.map(DescribedGroup::isShared).orElse(shared));
-    }
-
-    /** Clients for the requests that Kafka's admin client cannot send. */
-    static ClusterClients clients(ClusterOptions cluster) {
-        Map<String, Object> settings = cluster.clientSettings(Map.of());
-        return new ClusterClients(String.valueOf(settings.get("bootstrap.servers")), settings);
     }
 
     /** The failure that follows {@link GroupReset#denial}. */

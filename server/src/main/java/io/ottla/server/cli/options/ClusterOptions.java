@@ -1,5 +1,6 @@
 package io.ottla.server.cli.options;
 
+import io.ottla.clients.ClusterClients;
 import io.ottla.server.cli.command.Launcher;
 import io.ottla.server.cli.command.UsageError;
 import java.nio.file.Path;
@@ -100,6 +101,12 @@ public final class ClusterOptions {
         return Admin.create(clientSettings(Map.of(
                 AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS,
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MS)));
+    }
+
+    /** Clients for the requests that Kafka's admin client cannot send. */
+    public ClusterClients clients() {
+        Map<String, Object> settings = clientSettings(Map.of());
+        return new ClusterClients(String.valueOf(settings.get("bootstrap.servers")), settings);
     }
 
     /** The settings of a client: the command's own, under those of the user's file, under the address. */

@@ -1,5 +1,6 @@
 package io.ottla.server.cli.topic;
 
+import io.ottla.admin.group.GroupCommits;
 import io.ottla.admin.topic.TopicPurpose;
 import io.ottla.admin.topic.TopicUse;
 import io.ottla.limits.conventions.ContractSettings;
@@ -91,15 +92,16 @@ final class TopicDescribeCommand implements Callable<Integer> {
     public Integer call() {
         try (Admin admin = cluster.admin()) {
             Map<String, TopicDescription> found = Topics.describe(cluster, admin, names);
+            GroupCommits groups = GroupCommits.all(admin);
             List<Topic> topics = names.stream()
-                    .map(name -> topic(admin, Present.in(found, name)))
+                    .map(name -> topic(admin, Present.in(found, name), groups))
                     .toList();
             output.print(console.out(), topics, out -> topics.forEach(topic -> print(out, topic)));
         }
         return 0;
     }
 
-    private Topic topic(Admin admin, TopicDescription topic) {
+    private Topic topic(Admin admin, TopicDescription topic, GroupCommits groups) {
         List<TopicPartition> led = topic.partitions().stream()
                 .filter(partition -> partition.leader() != null)
                 .map(partition -> new TopicPartition(topic.name(), partition.partition()))
@@ -120,7 +122,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
                 admin,
                 partitions.stream()
                         .map(one -> new TopicPartition(topic.name(), one.partition()))
-                        .toList());
+                        .toList(),
+                () -> groups);
         return new Topic(
                 topic.name(),
                 topic.topicId().toString(),

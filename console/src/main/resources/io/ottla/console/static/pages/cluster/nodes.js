@@ -14,6 +14,7 @@ const NODES = [
   column('Node', (node) => h('a', { href: pageUrl('nodes', { name: node.id }) }, `Node ${node.id}`)),
   column('State', state),
   column('Address', (node) => node.address),
+  column('Version', (node) => node.version ?? '–'),
   numberColumn('Leaders', 'leaders'),
   numberColumn('Replicas', 'replicas'),
   numberColumn('Size', 'size_bytes', formatBytes),
