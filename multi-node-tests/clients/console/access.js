@@ -1,6 +1,7 @@
 // Sign-in through an issuer, then access and transactions. ConsoleAccessIT starts both servers: node access.js URL ISSUER_URL
 const assert = require('node:assert/strict');
 const { eventually, runTour } = require('./browser');
+const followingSteps = require('./following');
 const capture = require('./screenshots');
 
 const [url, issuer] = process.argv.slice(2);
@@ -114,6 +115,23 @@ async function manageAcls(tab) {
   await eventually(async () => assert.equal(await row(tab, HOSTILE).count(), 1));
 }
 
+async function denyWritingOnly(tab) {
+  for (const [permission, operation] of [
+    ['', 'CONSUMER'],
+    ['deny', 'PRODUCER'],
+  ]) {
+    await tab.ask('Add ACLs');
+    await tab.fill('User', 'bob');
+    await tab.choose('Permission', permission);
+    await tab.choose('Operation', operation);
+    await tab.fill('Name', 'reports');
+    await tab.submit('Add');
+  }
+  await tab.page.getByRole('row', { name: /bob deny write/ }).waitFor();
+  await tab.visit('access', { tab: 'readers', topic: 'reports' });
+  await row(tab, 'User:bob').getByText('allowed READ on topic reports').waitFor();
+}
+
 async function manageQuotas(tab) {
   await tab.visit('access', { tab: 'quotas' });
   await tab.ask('Set quota');
@@ -197,9 +215,11 @@ runTour(url, [
   signInWithoutAClick,
   manageUsers,
   manageAcls,
+  denyWritingOnly,
   manageQuotas,
   offerRemedies,
   warnOfADeniedSubject,
   abortTransaction,
+  ...followingSteps,
   signOut,
 ]);

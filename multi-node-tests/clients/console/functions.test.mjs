@@ -41,6 +41,7 @@ const { produceAgain, unusedSchemaNotice } = await load('pages/records/produce.j
 const { changeCompatibility } = await load('pages/schemas/changes.js');
 const { topicOf } = await load('pages/schemas/users.js');
 const { explainVerdict } = await load('pages/schemas/verdict.js');
+const { queueFigures } = await load('pages/groups/queue.js');
 const { createTopic } = await load('pages/topics/changes.js');
 const { Overlays } = await load('widgets/dialog.js');
 const { lossNotice } = await load('widgets/retention.js');
@@ -64,6 +65,12 @@ test('sizes, durations and counts get their units, and an unknown one is a dash'
   assert.deepEqual([999, 1000, 90_000, 604_800_000].map(format.formatDuration), ['999 ms', '1 s', '1.5 min', '7 d']);
   assert.deepEqual([format.formatAmount(1, 'record'), format.formatAmount(1200, 'record')], ['1 record', '1,200 records']);
   assert.deepEqual([format.sumOf([{ lag: 2 }, {}, { lag: 3 }], 'lag'), format.sumOf([{}], 'lag')], [5, null]);
+});
+
+test("a queue's figures are marked while a partition lacks its leader", () => {
+  const counts = { waiting: 5, held: 2, delayed: 0, dropped: { rejected: 0 } };
+  const held = (...all) => queueFigures({ data: [], jobs: all.map((one) => ({ start_offset: 0, counts: one })) }).Held;
+  assert.deepEqual([held(counts, counts), held(counts, null), held(null)], ['4', 'at least 2', '–']);
 });
 
 test('a time names its zone, and is read back in the same zone', () => {
@@ -259,6 +266,7 @@ test('an invalid schema is marked where its parser points, and nowhere if that i
   const avro = '{"fields": [\n{"name": "id", "type": "strng"},\n{"name": "id", "type": "strng"},\n{"name": "x y"}]}';
   for (const [schemaType, schema, message, line] of [
     ['AVRO', avro, 'Undefined schema: strng', 2],
+    ['AVRO', avro, 'Undefined schema: shop.strng', 2],
     ['AVRO', avro, 'Duplicate field id in record Order: id type:INT pos:1', 3],
     ['AVRO', avro, 'Illegal character in: x y', 4],
     ['AVRO', avro, 'No field type: {"name":"x y"}', 4],

@@ -86,6 +86,10 @@ async function editConnector(tab) {
   await tab.seesFault('"size": one', 'Expected a JSON value');
   await capture(tab, 'connector-editor');
   await tab.fill('Settings', shown.replace('"size": "1"', '"size": 2'));
+  const changedMeanwhile = (route) => route.fulfill({ json: { 'connector.class': 'Sink', size: '7' } });
+  await tab.page.route('**/connectors/*/config', changedMeanwhile);
+  await tab.submit('Save', { text: 'has changed since the dialog opened' });
+  await tab.page.unroute('**/connectors/*/config', changedMeanwhile);
   const patch = tab.page.waitForRequest((request) => request.method() === 'PATCH');
   await tab.submit('Save');
   assert.deepEqual((await patch).postDataJSON(), { size: '2' });

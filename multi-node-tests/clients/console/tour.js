@@ -3,6 +3,7 @@ const assert = require('node:assert/strict');
 const { eventually, openTab, runTour } = require('./browser');
 const clusterSteps = require('./cluster');
 const deletionSteps = require('./deletions');
+const followingSteps = require('./following');
 const checkModules = require('./modules');
 const callNode = require('./node');
 const watchQueue = require('./queues');
@@ -200,6 +201,7 @@ async function loseNode(tab) {
   await victim.sees('Node 3 does not answer');
   await victim.page.close();
   await tab.sees('3 partitions of orders have too few replicas: node 3 is down since');
+  await tab.sees(/Data on disk\s*at least/);
   await capture(tab, 'problems');
   await tab.visit('topics', { name: 'orders', tab: 'partitions' });
   await tab.sees('End offset');
@@ -245,6 +247,7 @@ runTour(
     loseNode,
     reconnect,
     ...deletionSteps,
+    ...followingSteps,
     watchQueue,
     watchStorage,
     operateServices,

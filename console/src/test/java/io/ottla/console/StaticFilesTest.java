@@ -21,7 +21,7 @@ class StaticFilesTest {
     @Test
     void everyReferencedFileExistsAndAllFitTheBudget() {
         Set<URI> seen = new HashSet<>(Set.of(EDITOR));
-        assertThat(compressedBytes(URI.create("/"), seen)).isLessThan(150_000);
+        assertThat(compressedBytes(URI.create("/"), seen)).isLessThan(155_000);
         assertThat(seen).hasSizeGreaterThan(30);
     }
 

@@ -1,4 +1,4 @@
-import { parseExactly } from './format.js';
+import { parseExactly, toBase64 } from './format.js';
 import { withQuery } from './router.js';
 import { createStore } from './view.js';
 
@@ -69,6 +69,14 @@ const explain = (message) =>
 export async function signIn(authorization) {
   sessionStorage.setItem(CREDENTIALS, authorization);
   session.set(await request('GET', consoleApi('session')));
+}
+
+export const basicLogin = (user, password) => `Basic ${toBase64(`${user}:${password}`)}`;
+
+/** A user who has changed their own password stays signed in. */
+export function followPassword(user, password) {
+  if (user === session.get().user && sessionStorage.getItem(CREDENTIALS)?.startsWith('Basic '))
+    sessionStorage.setItem(CREDENTIALS, basicLogin(user, password));
 }
 
 /** Keeps a token from the issuer for this tab, with the means to renew it. */

@@ -59,6 +59,13 @@ export const formatDuration = orDash((ms) => {
 /** The sum of a field, or null if no row has it. */
 export const sumOf = (rows, field) => rows.reduce((sum, row) => (row[field] == null ? sum : sum + row[field]), null);
 
+/** The sum of figures. It is a dash if all are unknown, and "at least" if some are. */
+export function formatSum(figures, format = formatCount) {
+  const known = figures.filter((one) => one != null);
+  const sum = known.length > 0 ? known.reduce((total, one) => total + one, 0) : null;
+  return sum !== null && known.length < figures.length ? `at least ${format(sum)}` : format(sum);
+}
+
 /** A number above 2^53. It keeps its digits as text and as JSON; only arithmetic rounds it. */
 const largeNumber = (digits) => ({
   digits,

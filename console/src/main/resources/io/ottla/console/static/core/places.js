@@ -96,7 +96,9 @@ export function lineOfRefusal(text, message) {
   const field = message.match(/\bthe field (\S+)/)?.[1];
   if (field) return lineOfPath(text, field.split(/[.[\]]+/).filter(Boolean));
   const pointer = message.match(/(?:^|[\s'])(#?\/[^\s':]+)/)?.[1];
-  return pointer && lineOfPath(text, pointerPath(pointer));
+  const property = message.match(/\bproperty '(.+?)'/)?.slice(1) ?? [];
+  if (!pointer && property.length === 0) return undefined;
+  return lineOfPath(text, [...pointerPath(pointer ?? ''), ...property]);
 }
 
 /** Each line of a refusal that names a setting of the text, at that setting. */

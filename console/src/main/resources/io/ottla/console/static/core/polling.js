@@ -9,6 +9,9 @@ const changes = createStore(0);
 /** Reloads everything on the page, after a change. */
 export const refreshAll = () => changes.set(changes.get() + 1);
 
+/** A number that each change raises. What a page loads by other means than `usePolling` must follow it. */
+export const useRevision = () => changes.use();
+
 /**
  * Loads a URL every `intervalMs` (0: once) while the tab is visible, and retries after failures.
  * Returns `{ data, error }`; the last data stays during an error. `next` and `merge` let a caller follow a cursor.
@@ -19,7 +22,7 @@ export function usePolling(
   { next = () => url, merge = (_, fresh) => fresh, keep = false } = {},
 ) {
   const [state, setState] = useState({});
-  const revision = changes.use();
+  const revision = useRevision();
   useEffect(() => {
     if (!url) return undefined;
     const stop = new AbortController();

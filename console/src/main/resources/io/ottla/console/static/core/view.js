@@ -1,6 +1,6 @@
 // Preact's hooks module imports a bare name, which needs an inline import map. So the page loads the UMD builds.
 export const { render } = globalThis.preact;
-export const { useEffect, useErrorBoundary, useId, useLayoutEffect, useRef, useState } = globalThis.preactHooks;
+export const { useEffect, useErrorBoundary, useId, useLayoutEffect, useMemo, useRef, useState } = globalThis.preactHooks;
 
 /** Creates an element from a component or from "tag.class.class". Strings among the children stay text. */
 export function h(type, props, ...children) {

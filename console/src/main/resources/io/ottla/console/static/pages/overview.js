@@ -1,5 +1,5 @@
 import { consoleApi, session } from '../core/api.js';
-import { formatBytes, formatCount, formatShort, formatTime, sumOf } from '../core/format.js';
+import { formatBytes, formatCount, formatShort, formatSum, formatTime } from '../core/format.js';
 import { usePolling } from '../core/polling.js';
 import { pageUrl } from '../core/router.js';
 import { h } from '../core/view.js';
@@ -63,6 +63,7 @@ function TopList({ title, list, sort, columns }) {
 }
 
 function clusterDetails({ nodes, history: points, errors }) {
+  const partial = points.findLast((point) => point.partial);
   return [
     h(
       'div.columns',
@@ -71,6 +72,8 @@ function clusterDetails({ nodes, history: points, errors }) {
       h(Plot, { title: 'Bytes/s', points, series: { bytes_in: 'in', bytes_out: 'out' }, format: formatBytes }),
       h(Plot, { title: 'Errors/s', points, series: { errors: 'errors/s' } }),
     ),
+    partial &&
+      h('small', null, `The plots are partial until ${formatTime(partial.time)}. They lack a node that has started since.`),
     card('Nodes', null, table('Nodes', NODES, nodes)),
     errors.length > 0 && card('Errors in the last 10 minutes', null, table('Errors', ERRORS, errors.slice(0, TOP))),
   ];
@@ -101,7 +104,7 @@ export function OverviewPage({ overview }) {
             data.internal_topics > 0 && h('small', null, ` and ${formatCount(data.internal_topics)} internal`),
           ],
           Partitions: formatCount(data.partitions),
-          'Data on disk': formatBytes(sumOf(nodes, 'size_bytes')),
+          'Data on disk': formatSum(nodes.map((node) => node.size_bytes), formatBytes),
           ...backupFigure(tier.data?.backup),
         }),
         nodes.length

@@ -1,5 +1,4 @@
-import { SIGN_IN, signIn } from '../core/api.js';
-import { toBase64 } from '../core/format.js';
+import { SIGN_IN, basicLogin, signIn } from '../core/api.js';
 import { goesToIssuer, goToIssuer, issuerProblem } from '../core/issuer.js';
 import { usePolling } from '../core/polling.js';
 import { h, useEffect, useState } from '../core/view.js';
@@ -8,7 +7,7 @@ import { useForm } from '../widgets/form.js';
 
 async function logIn({ method, user, password, token }) {
   try {
-    await signIn(method === 'Token' ? `Bearer ${token.trim()}` : `Basic ${toBase64(`${user}:${password}`)}`);
+    await signIn(method === 'Token' ? `Bearer ${token.trim()}` : basicLogin(user, password));
   } catch (error) {
     throw error.status === 401 ? new Error('The cluster does not accept these credentials.') : error;
   }

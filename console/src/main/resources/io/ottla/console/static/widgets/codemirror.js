@@ -7,7 +7,7 @@ import {
   indentOnInput,
   syntaxHighlighting,
 } from '../modules/codemirror__language.js';
-import { Compartment, StateEffect, StateField } from '../modules/codemirror__state.js';
+import { Compartment, EditorState, StateEffect, StateField } from '../modules/codemirror__state.js';
 import { Decoration, EditorView, WidgetType, keymap, lineNumbers } from '../modules/codemirror__view.js';
 import { tags } from '../modules/lezer__highlight.js';
 import { json } from '../modules/mode-javascript.js';
@@ -80,6 +80,8 @@ export function createEditor(host, { label, text, onChange }) {
     parent: root,
     doc: text,
     extensions: [
+      // CR stays a character of a text that has it, so unedited lines keep their ends.
+      text.includes('\r') ? EditorState.lineSeparator.of('\n') : [],
       lineNumbers(),
       history(),
       indentOnInput(),
@@ -98,6 +100,10 @@ export function createEditor(host, { label, text, onChange }) {
   return {
     focus: () => view.focus(),
     destroy: () => view.destroy(),
+    setText(wanted) {
+      const { doc } = view.state;
+      if (wanted !== doc.toString()) view.dispatch({ changes: { from: 0, to: doc.length, insert: wanted } });
+    },
     setLanguage: (name) => view.dispatch({ effects: language.reconfigure(LANGUAGES[name] ?? []) }),
     /** Marks lines, with each message below its line. With `reveal`, it scrolls to the first. */
     setFaults(faults, reveal) {

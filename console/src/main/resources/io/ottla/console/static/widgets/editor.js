@@ -52,6 +52,7 @@ export function Editor(props) {
       created?.destroy();
     };
   }, []);
+  useLayoutEffect(() => editor?.setText(value), [editor, value]);
   const language = languageOf(code, value);
   useEffect(() => editor?.setLanguage(language), [editor, language]);
   useEffect(() => {

@@ -3,7 +3,7 @@ import { h, useId, useState } from '../core/view.js';
 import { notice } from './blocks.js';
 import { Editor } from './editor.js';
 
-function Field({ label, hint, options, suggestions, refusal, refusedAs = '', ...props }) {
+function Field({ label, hint, options, suggestions, refusal, refusedAs = /^/, ...props }) {
   const id = useId();
   const control = { id, spellcheck: false, 'aria-describedby': hint ? `${id}-hint` : undefined, ...props };
   if (suggestions) Object.assign(control, { list: `${id}-list`, autocomplete: 'off' });
@@ -11,7 +11,7 @@ function Field({ label, hint, options, suggestions, refusal, refusedAs = '', ...
     'div.field',
     null,
     h('label', { for: id }, label),
-    props.code && h(Editor, { ...control, label, refusal: refusal?.startsWith(refusedAs) ? refusal : undefined }),
+    props.code && h(Editor, { ...control, label, refusal: refusedAs.test(refusal) ? refusal : undefined }),
     options && h('select', control, optionsOf(options)),
     !props.code && !options && h(props.rows ? 'textarea' : 'input', control),
     suggestions && h('datalist', { id: `${id}-list` }, optionsOf(suggestions)),
@@ -35,29 +35,27 @@ export function querySelect(label, name, value, options) {
 
 /**
  * The state of a form. `field` renders an input (with `suggestions`), a select box (`options`), a text area (`rows`) or
- * an editor (`rows` and `code`). An editor is shown the refusals of its text that begin with its `refusedAs`.
+ * an editor (`rows` and `code`). An editor is shown the refusals of its text that match its `refusedAs`.
+ * `field.set(name, value)` changes a value as the user would.
  */
 export function useForm(initial = {}) {
   const [values, setValues] = useState(initial);
   const [{ busy, error, sent }, setProgress] = useState({});
-  const edit =
-    (name) =>
-    ({ target: { value } }) => {
-      setValues((old) => ({ ...old, [name]: value }));
-    };
+  const set = (name, value) => setValues((old) => ({ ...old, [name]: value }));
+  const field = (name, label, props) =>
+    h(Field, {
+      key: name,
+      label,
+      value: values[name] ?? '',
+      onInput: ({ target }) => set(name, target.value),
+      refusal: sent?.[name] === values[name] ? error?.message : undefined,
+      ...props,
+    });
   return {
     values,
     busy,
     problem: error && notice('critical', error.message),
-    field: (name, label, props) =>
-      h(Field, {
-        key: name,
-        label,
-        value: values[name] ?? '',
-        onInput: edit(name),
-        refusal: sent?.[name] === values[name] ? error?.message : undefined,
-        ...props,
-      }),
+    field: Object.assign(field, { set }),
     submit: (action) => async (event) => {
       event.preventDefault();
       if (busy) return;

@@ -1,8 +1,8 @@
-import { consoleApi } from '../../core/api.js';
+import { consoleApi, followPassword } from '../../core/api.js';
 import { usePolling, useRight } from '../../core/polling.js';
 import { pageUrl } from '../../core/router.js';
 import { h } from '../../core/view.js';
-import { card, loaded, primaryButton } from '../../widgets/blocks.js';
+import { card, loaded, notice, primaryButton } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
 import { pagedTable, pageOf, proseColumn, SearchBox } from '../../widgets/table.js';
 import { post, rowButton, withActions } from './actions.js';
@@ -27,7 +27,11 @@ function addUser() {
     title: 'Add a user',
     effect: 'The user can log in with SCRAM-SHA-256 and SCRAM-SHA-512. ACLs say what they may do.',
     verb: 'Add',
-    fields: (field) => [field('user', 'User', { required: true, autocomplete: 'off' }), passwordFields(field)],
+    fields: (field, { user }) => [
+      field('user', 'User', { required: true, autocomplete: 'off' }),
+      user?.includes(':') && notice('warning', 'A name with a colon cannot sign in here, or log in over HTTP.'),
+      passwordFields(field),
+    ],
     run: (values) => withPassword('users', values.user.trim(), values),
   });
 }
@@ -38,7 +42,7 @@ function changePassword(name) {
     effect: 'The old password no longer logs in.',
     verb: 'Change',
     fields: passwordFields,
-    run: (values) => withPassword('users/password', name, values),
+    run: (values) => withPassword('users/password', name, values).then(() => followPassword(name, values.password)),
   });
 }
 

@@ -7,6 +7,7 @@ import { parseConnector } from './files.js';
 import { button, dangerButton, loaded } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
 import { menu } from '../../widgets/menu.js';
+import { proseColumn, table } from '../../widgets/table.js';
 
 const COMMANDS = [
   ['Pause', 'PUT', '/pause', 'Its tasks stay assigned and move no records until you resume it.'],
@@ -19,6 +20,12 @@ const COMMANDS = [
     'Restarts the connector and all its tasks. Uncommitted records may be repeated.',
   ],
   ['Restart failed', 'POST', '/restart?includeTasks=true&onlyFailed=true', 'Restarts only what has failed.'],
+];
+
+const DECLARED = [
+  proseColumn('Setting', (row) => h('code', null, row.name)),
+  proseColumn('Default', (row) => (row.required ? 'required' : row.default_value)),
+  proseColumn('Meaning', (row) => h('small', null, row.documentation)),
 ];
 
 export const connectorApi = (name, rest = '') => path`connectors/${name}` + rest;
@@ -62,15 +69,22 @@ function PluginField({ field }) {
   );
 }
 
+function PluginSettings({ plugin }) {
+  return loaded(usePolling(path`connector-plugins/${plugin}/config`, 0), (declared) =>
+    h('details', null, h('summary', null, "The plugin's settings"), table("The plugin's settings", DECLARED, declared)),
+  );
+}
+
 export function createConnector() {
   confirmChange({
     title: 'Create a connector',
     effect: 'Validates the settings and starts the connector.',
     verb: 'Create',
     initial: { settings: 'tasks.max=1\n' },
-    fields: (field) => [
+    fields: (field, { plugin }) => [
       field('name', 'Name'),
       h(PluginField, { field }),
+      plugin && h(PluginSettings, { plugin }),
       field('settings', 'Settings', {
         rows: 8,
         code: 'settings',
@@ -89,13 +103,14 @@ export function createConnector() {
   });
 }
 
-export function alterConnectorOffsets(name, current) {
+export function alterConnectorOffsets(name) {
   confirmChange({
     title: `Change the offsets of ${name}`,
     effect: 'The connector must be stopped. It continues from these offsets when resumed.',
     verb: 'Change',
     danger: true,
-    initial: { offsets: JSON.stringify(current, null, 2) },
+    edits: connectorApi(name, '/offsets'),
+    initial: (current) => ({ offsets: JSON.stringify(current, null, 2) }),
     fields: (field) => field('offsets', 'Offsets', { rows: 14, code: 'json' }),
     run: ({ offsets }) => request('PATCH', connectorApi(name, '/offsets'), requireJson(offsets, 'Offsets')),
   });

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, sumOf } from '../../core/format.js';
+import { formatDuration, formatSum } from '../../core/format.js';
 import { usePolling, useRight } from '../../core/polling.js';
 import { h } from '../../core/view.js';
 import { alterConnectorOffsets, connectorApi, connectorButtons, resetConnectorOffsets } from './changes.js';
@@ -31,10 +31,10 @@ const UNITS = [
 ];
 
 function JsonCard({ title, url, tools }) {
-  const result = usePolling(url, 0);
+  const result = usePolling(url, 5000);
   return card(
     title,
-    result.data && tools?.(result.data),
+    result.data && tools,
     loaded(result, (data) => h('div.padded', null, jsonView(JSON.stringify(data)))),
   );
 }
@@ -42,18 +42,17 @@ function JsonCard({ title, url, tools }) {
 export function ConnectorPage({ name }) {
   const status = usePolling(connectorApi(name, '/status?progress=true'));
   const mayAlter = useRight('ALTER');
-  const tools = (offsets) =>
-    mayAlter && [
-      button('Change', () => alterConnectorOffsets(name, offsets)),
-      dangerButton('Reset', () => resetConnectorOffsets(name)),
-    ];
+  const tools = mayAlter && [
+    button('Change', () => alterConnectorOffsets(name)),
+    dangerButton('Reset', () => resetConnectorOffsets(name)),
+  ];
   return [
     pageHeader(name, 'Connector', mayAlter && status.data && connectorButtons(name, status.data)),
     loaded(status, ({ connector, tasks, type }) => [
       figures({
         State: connectorBadge(status.data),
         Type: type,
-        Records: formatCount(sumOf(tasks, 'records')),
+        Records: formatSum(tasks.map((task) => task.records)),
         Lag: lagText(tasks),
       }),
       tabs({

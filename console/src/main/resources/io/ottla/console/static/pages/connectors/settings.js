@@ -35,17 +35,18 @@ export function patchOf(shown, edited) {
   return Object.fromEntries([...changed, ...removed.map((name) => [name, null])]);
 }
 
-function editSettings(name, shown) {
+function editSettings(name, show) {
   confirmChange({
     title: `Edit ${name}`,
     effect: 'Validates the settings and restarts the connector with them. A masked value stays as it is.',
     verb: 'Save',
     wide: true,
-    initial: { settings: JSON.stringify(shown, null, 2) },
+    edits: connectorApi(name, '/config'),
+    initial: (config) => ({ settings: JSON.stringify(show(config), null, 2) }),
     fields: (field) => field('settings', 'Settings', { rows: 16, code: 'settings', hint: 'JSON or properties.' }),
-    async run({ settings }) {
+    async run({ settings }, _, first) {
       if (!settings.trim()) throw new Error('A connector needs settings.');
-      const patch = patchOf(shown, parseConnector(settings));
+      const patch = patchOf(JSON.parse(first.settings), parseConnector(settings));
       if (Object.keys(patch).length === 0) return 'Nothing was changed.';
       await request('PATCH', connectorApi(name, '/config'), patch);
       return `Changed ${Object.keys(patch).join(', ')}.`;
@@ -54,7 +55,7 @@ function editSettings(name, shown) {
 }
 
 export function SettingsCard({ name }) {
-  const result = usePolling(connectorApi(name, '/config'), 0);
+  const result = usePolling(connectorApi(name, '/config'), 5000);
   const plugin = result.data?.['connector.class'];
   const declared = usePolling(plugin && path`connector-plugins/${plugin}/config`, 0);
   const [revealed, reveal] = useState(false);
@@ -67,7 +68,7 @@ export function SettingsCard({ name }) {
     known && [
       Object.values(hidden).includes(MASK) &&
         button(revealed ? 'Hide secrets' : 'Show secrets', () => reveal(!revealed)),
-      button('Edit', () => editSettings(name, shown)),
+      button('Edit', () => editSettings(name, (config) => (revealed ? config : masked(config, declared.data)))),
     ],
     loaded({ ...result, data: shown }, (data) => h('div.padded', null, jsonView(JSON.stringify(data)))),
   );

@@ -128,7 +128,7 @@ export function GroupPage({ name, query }) {
       name,
       type && (KINDS[type] ?? 'Consumer group'),
       shared && result.data.may_reset && button('Dead letters', () => handleDeadLetters(name)),
-      result.data?.may_reset && [undoButton(name), primaryButton('Reset offsets', reset)],
+      result.data?.may_reset && [undoButton(name, shared), primaryButton('Reset offsets', reset)],
       result.data && menu(mayDelete && dangerButton('Delete group', () => deleteGroup(name, result.data.topics))),
     ),
     loaded(result, ({ state, lag, change, growing, members, offsets, topics }) => [

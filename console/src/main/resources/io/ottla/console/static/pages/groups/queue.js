@@ -1,4 +1,4 @@
-import { formatCount, formatDuration } from '../../core/format.js';
+import { formatCount, formatDuration, formatSum } from '../../core/format.js';
 import { h } from '../../core/view.js';
 import { linkTo, notice } from '../../widgets/blocks.js';
 import { column } from '../../widgets/table.js';
@@ -29,17 +29,13 @@ export function deliveryColumns(deliveries) {
 
 const leaderCounts = (deliveries) => (deliveries?.jobs ?? []).filter((row) => row.start_offset >= 0).map((row) => row.counts);
 
-/** Null unless every partition has the figure. */
-function sumOfAll(all, value) {
-  const figures = all.map((counts) => (counts ? value(counts) : null));
-  return figures.length === 0 || figures.some((one) => one == null) ? null : figures.reduce((sum, one) => sum + one);
-}
+const figuresOf = (all, value) => all.map((counts) => counts && value(counts));
 
 function keyWaits(all) {
-  const jobs = sumOfAll(all, (counts) => counts.key_waits?.jobs);
-  const keys = all.flatMap((counts) => counts.key_waits?.keys ?? []).sort((one, other) => other.jobs - one.jobs);
+  const jobs = figuresOf(all, (counts) => counts.key_waits?.jobs);
+  const keys = all.flatMap((counts) => counts?.key_waits?.keys ?? []).sort((one, other) => other.jobs - one.jobs);
   const named = keys.slice(0, MAX_KEYS).map((one) => `${formatCount(one.jobs)} behind ${one.key}`);
-  return jobs === 0 ? {} : { 'Waiting for their key': [formatCount(jobs), h('small', null, ' ', named.join(', '))] };
+  return jobs.some(Boolean) ? { 'Waiting for their key': [formatSum(jobs), h('small', null, ' ', named.join(', '))] } : {};
 }
 
 function deadLetters(deliveries) {
@@ -48,43 +44,33 @@ function deadLetters(deliveries) {
   const waiting = deliveries.data.reduce((sum, row) => sum + row.dead_letters_waiting, 0);
   const links = found.flatMap(({ topic }, index) => [index > 0 && ', ', linkTo('topics', topic)]);
   return [
-    formatCount(sumOfAll(leaderCounts(deliveries), (counts) => counts.dead_letters)),
+    formatSum(figuresOf(leaderCounts(deliveries), (counts) => counts.dead_letters)),
     h('small', null, ' open, in ', ...links, waiting > 0 && `, ${formatCount(waiting)} waiting`),
   ];
 }
 
 const CAUSES = { rejected: 'rejected', delivery_limit: 'at the delivery limit', retention: 'by retention' };
 
-/** The leaders' counts; none unless every partition in which the group has begun has them. */
+/** A partition in which the group has begun lacks its counts while its leader does not answer. */
 function jobFigures(deliveries) {
   const all = leaderCounts(deliveries);
-  if (all.length === 0 || all.includes(null)) return {};
-  const sum = (value) => sumOfAll(all, value);
-  const dropped = Object.entries(CAUSES)
-    .map(([cause, words]) => [sum((counts) => counts.dropped[cause]), words])
-    .filter(([number]) => number > 0);
-  const heldBack = sum((counts) => counts.held_back);
+  const sum = (value) => formatSum(figuresOf(all, value));
+  const some = (value, words) => (figuresOf(all, value).some(Boolean) ? [`${sum(value)} ${words}`] : []);
+  const dropped = Object.entries(CAUSES).flatMap(([cause, words]) => some((counts) => counts.dropped[cause], words));
   return {
-    Waiting: [
-      formatCount(sum((counts) => counts.waiting)),
-      heldBack > 0 && h('small', null, ` ${formatCount(heldBack)} held back by a limit`),
-    ],
+    Waiting: [sum((counts) => counts.waiting), h('small', null, ' ', some((counts) => counts.held_back, 'held back by a limit'))],
     ...keyWaits(all),
-    Held: formatCount(sum((counts) => counts.held)),
-    Delayed: formatCount(sum((counts) => counts.delayed)),
-    'Oldest job': formatDuration(all.reduce((most, counts) => Math.max(most, counts.oldest_age_ms ?? 0), 0) || null),
+    Held: sum((counts) => counts.held),
+    Delayed: sum((counts) => counts.delayed),
+    'Oldest job': formatDuration(all.reduce((most, counts) => Math.max(most, counts?.oldest_age_ms ?? 0), 0) || null),
     Dropped: [
-      formatCount(dropped.reduce((total, [number]) => total + number, 0)),
-      h('small', null, ' ', dropped.map(([number, words]) => `${formatCount(number)} ${words}`).join(', ')),
+      sum((counts) => Object.values(counts.dropped).reduce((total, one) => total + one)),
+      h('small', null, ' ', dropped.join(', ')),
     ],
   };
 }
 
-export const queueFigures = (deliveries) => ({
-  Held: count(deliveries, 'held', deliveries?.data ?? []),
-  ...jobFigures(deliveries),
-  'Dead letters': deadLetters(deliveries),
-});
+export const queueFigures = (deliveries) => ({ ...jobFigures(deliveries), 'Dead letters': deadLetters(deliveries) });
 
 export const stalls = (deliveries) => deliveries?.data.filter((row) => row.stall) ?? [];
 
@@ -98,7 +84,7 @@ export function queueNotices(deliveries) {
         stalled.slice(0, MAX_STALLS).map((row) => h('p', null, `${row.topic} / ${row.partition}: ${row.stall}`)),
         stalled.length > MAX_STALLS && `And ${stalled.length - MAX_STALLS} more partitions.`,
       ),
-    deliveries?.incomplete &&
-      notice('warning', 'Held records may be missing.', 'A node does not answer; see the overview.'),
+    (deliveries?.incomplete || leaderCounts(deliveries).includes(null)) &&
+      notice('warning', 'The counts of jobs are partial.', 'A node does not answer; see the overview.'),
   ];
 }

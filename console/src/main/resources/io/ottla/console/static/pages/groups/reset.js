@@ -70,12 +70,14 @@ export function resetOffsets(initial) {
 }
 
 /** Offers to undo this tab's last reset of the group. */
-export function undoButton(group) {
+export function undoButton(group, shared) {
   const changes = storedUndo(group);
   const undo = () =>
     confirmChange({
       title: 'Undo the reset',
-      effect: 'Restores these offsets, unless the group has committed others since.',
+      effect:
+        'Restores these offsets, unless the group has committed others since.' +
+        (shared ? ' Leases end. Every job from these offsets on is delivered anew, also finished and dead ones.' : ''),
       verb: 'Undo',
       fields: () => table('Changes', CHANGES, changes),
       run: () => undoReset(group),

@@ -36,7 +36,7 @@ export function LinkPage({ name }) {
   const mayAlter = useRight('ALTER');
   const link = usePolling(linkApi(name), 10_000);
   const mirrors = usePolling(linkApi(name, '/mirrors'), 5000);
-  const settings = usePolling(linkApi(name, '/configs'), 0);
+  const settings = usePolling(linkApi(name, '/configs'), 10_000);
   return [
     pageHeader(
       name,

@@ -1,7 +1,7 @@
 import { consoleApi, path, request } from '../../core/api.js';
 import { indentJson } from '../../core/format.js';
 import { usePolling } from '../../core/polling.js';
-import { h } from '../../core/view.js';
+import { h, useEffect, useRef } from '../../core/view.js';
 import { headerFields, headersOf, headerValues } from './headers.js';
 import { loaded, notice } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
@@ -49,10 +49,26 @@ function SchemaHint({ subject, version, message, used }) {
   );
 }
 
-/** The choice among the messages of a Protobuf schema that has several. */
-function MessageChoice({ subject, version, select }) {
+/** The choice among the messages of a Protobuf schema that has several. A text that is still the sample follows it. */
+function MessageChoice({ subject, version, message, select, text, setText }) {
+  const sample = usePolling(sampleUrl(subject, version, message), 0).data?.text;
+  const former = useRef();
+  useEffect(() => {
+    if (!sample) return;
+    if (former.current !== undefined && text === former.current) setText(indentJson(sample));
+    former.current = indentJson(sample);
+  }, [sample]);
   const [first, ...others] = usePolling(sampleUrl(subject, version), 0).data?.messages ?? [];
   return others.length > 0 && select(first, [first, ...others]);
+}
+
+/** Enter must neither add a line break to a key, nor send the record. */
+const ONE_LINE = { autocomplete: 'off', onKeyDown: (event) => event.key === 'Enter' && event.preventDefault() };
+
+function textField(field, part, format, original) {
+  const isJson = format === 'schema' || format === 'json';
+  if (part === 'Key' && !isJson && !/[\r\n]/.test(original?.key?.text)) return field(part, part, ONE_LINE);
+  return field(part, part, { rows: 8, code: isJson ? 'json' : 'text', refusedAs: RegExp(`^${part}: |\\bThe ${part} `, 'i') });
 }
 
 function inputs(field, values, part, original) {
@@ -67,6 +83,8 @@ function inputs(field, values, part, original) {
   const message = values[messageField(values, part)];
   const select = (first, options) =>
     field(messageField(values, part), `${part} message`, { options, value: message ?? first });
+  const setText = (text) => field.set(part, text);
+  const isPlain = format === 'json' && values[`${part}IsPlain`];
   return h(
     'div.stack',
     null,
@@ -74,10 +92,10 @@ function inputs(field, values, part, original) {
     format === 'schema' && field(`${part}Subject`, `${part} subject`, { required: true }),
     format === 'schema' &&
       field(`${part}Version`, `${part} version`, { type: 'number', min: 1, placeholder: own ?? 'Newest' }),
-    format === 'schema' && subject && h(MessageChoice, { subject, version, select }),
-    typed && field(part, part, { rows: 8, code: /^(schema|json)$/.test(format) ? 'json' : 'text', refusedAs: `${part}: ` }),
+    format === 'schema' && subject && h(MessageChoice, { subject, version, message, select, text: values[part], setText }),
+    typed && textField(field, part, format, original),
     format === 'schema' && subject && h(SchemaHint, { subject, version, message, used: true }),
-    format !== 'null' && used !== usual && h(SchemaHint, { subject: usual }),
+    format !== 'null' && used !== usual && !isPlain && h(SchemaHint, { subject: usual }),
   );
 }
 
@@ -138,15 +156,16 @@ function produce(title, initial, original) {
 }
 
 /** A topic's subject is chosen at once, with a sample. The form reports a registry that does not answer. */
-export async function produceRecord({ name }) {
-  const initial = { topic: name, headersFormat: 'typed' };
+export async function produceRecord({ name }, contract) {
+  const initial = { topic: name, headersFormat: 'typed', ValueIsPlain: Boolean(contract?.json) };
   const prepare = async (part) => {
-    const subject = usualSubject(name, part);
+    const subject = initial[`${part}IsPlain`] ? contract.json : usualSubject(name, part);
     const sample = await request('GET', sampleUrl(subject), undefined, AbortSignal.timeout(SAMPLE_TIMEOUT_MS)).catch(
       () => null,
     );
     const plain = part === 'Key' ? 'null' : 'text';
     initial[`${part}Format`] = sample?.schema || (!sample && part === 'Value') ? 'schema' : plain;
+    if (initial[`${part}IsPlain`]) initial[`${part}Format`] = 'json';
     initial[`${part}Subject`] = subject;
     initial[part] = indentJson(sample?.text ?? '');
   };

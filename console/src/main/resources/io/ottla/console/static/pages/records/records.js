@@ -8,7 +8,7 @@ import {
   showInUtc,
   wallClock,
 } from '../../core/format.js';
-import { refreshAll } from '../../core/polling.js';
+import { refreshAll, useRevision } from '../../core/polling.js';
 import { changeQuery, changedUrl } from '../../core/router.js';
 import { h, useState } from '../../core/view.js';
 import { downloadMatches, sendMatchesBack } from './bulk.js';
@@ -61,7 +61,7 @@ const toggle = (label, on, change) =>
 
 const isTime = (text) => /^\d+$/.test(text) && Number(text) < 2.5e14;
 
-function Filters({ search }) {
+function Filters({ search, onSearch }) {
   const time = wallClock(
     search.from === 'timestamp' && isTime(search.at) ? Number(search.at) : Math.floor(Date.now() / 1000) * 1000,
   );
@@ -71,7 +71,8 @@ function Filters({ search }) {
     offset: search.from === 'offset' ? search.at : '0',
     end: isTime(search.before) ? wallClock(Number(search.before)) : '',
   });
-  const apply = ({ from, partition, key, text, where, offset, time: chosen, end }) =>
+  const apply = ({ from, partition, key, text, where, offset, time: chosen, end }) => {
+    onSearch();
     changeQuery({
       from,
       partition,
@@ -82,6 +83,7 @@ function Filters({ search }) {
       before: end ? parseWallClock(end) : null,
       cursor: null,
     });
+  };
   return h(
     'form.toolbar',
     { onSubmit: submit(apply) },
@@ -97,7 +99,7 @@ function Filters({ search }) {
     field('partition', 'Partition', { type: 'number', min: 0, placeholder: 'All' }),
     field('key', 'Key equals'),
     field('text', 'Contains text'),
-    field('where', 'Fields', { placeholder: 'price > 5 and city = Köln' }),
+    field('where', 'Fields', { class: 'long', placeholder: 'price > 5 and city = Köln' }),
     h('button', null, 'Search'),
   );
 }
@@ -142,7 +144,11 @@ function Results({ name, topic, search, formats, query }) {
   const tail = isTail(search);
   const [live, setLive] = useState(true);
   const whole = { ...search, ...formats };
-  const found = useSearch(name, whole, live && !query.record);
+  const [searches, setSearches] = useState(0);
+  const revision = useRevision();
+  // A list that began at the end would lose the record that was just produced.
+  const round = JSON.stringify([formats, topic.id, searches, search.from === 'end' || revision]);
+  const found = useSearch(name, whole, live && !query.record, round);
   const { rows = [], error, last } = found;
   const more = () => {
     setLive(false);
@@ -173,7 +179,7 @@ function Results({ name, topic, search, formats, query }) {
     card(
       'Records',
       tools,
-      h('div', folding, h(Filters, { key: inUtc.get(), search })),
+      h('div', folding, h(Filters, { key: inUtc.get(), search, onSearch: () => setSearches(searches + 1) })),
       loaded({ data: last, error }, ({ offline }) => [
         offline.length > 0 &&
           notice('warning', `Partitions without a leader that answers are left out: ${offline.join(', ')}`),
@@ -196,6 +202,6 @@ export function RecordsTab({ name, query, topic }) {
   inUtc.use();
   return [
     h(Timeline, { name, partition, minutes: query.minutes }),
-    h(Results, { key: JSON.stringify([search, formats]), name, topic, search, formats, query }),
+    h(Results, { key: JSON.stringify(search), name, topic, search, formats, query }),
   ];
 }

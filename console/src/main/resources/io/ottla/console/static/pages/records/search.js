@@ -1,5 +1,5 @@
 import { consoleApi, path, request } from '../../core/api.js';
-import { useEffect, useState } from '../../core/view.js';
+import { useEffect, useMemo, useState } from '../../core/view.js';
 
 const PAGE_ROWS = 50;
 const MAX_LIVE_ROWS = 200;
@@ -115,9 +115,12 @@ function nextRequest(search, state, live) {
   );
 }
 
-/** Searches until a page of rows is found or the end is reached, and then follows new records while `live`. */
-export function useSearch(topic, search, live) {
-  const [state, setState] = useState({ wanted: search.from === 'end' ? 0 : PAGE_ROWS });
+/** Searches until a page of rows is found or the end is reached, and then follows new records while `live`. Another `round` begins anew. */
+export function useSearch(topic, search, live, round) {
+  const first = useMemo(() => ({ wanted: search.from === 'end' ? 0 : PAGE_ROWS }), [round]);
+  const [kept, keep] = useState({});
+  const state = kept.first === first ? kept.state : first;
+  const setState = (next) => keep({ first, state: next });
   useEffect(() => {
     const next = nextRequest(search, state, live);
     if (!next) return undefined;

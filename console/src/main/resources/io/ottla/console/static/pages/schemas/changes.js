@@ -62,15 +62,18 @@ const kindFields = (field, { permanent }) => [
     ),
 ];
 
-export function deleteSubject(subject, versions, softDeleted) {
+export function deleteSubject(subject, all, live) {
   confirmChange({
     title: `Delete ${subject}`,
-    effect: `The subject and its ${formatAmount(versions.length, 'version')} will be lost. Producers that look it up fail.`,
+    effect: 'The subject will be lost. Producers that look it up fail.',
     verb: 'Delete',
     danger: true,
     lost: subject,
-    initial: { permanent: softDeleted ? 'true' : '' },
-    fields: kindFields,
+    initial: { permanent: live.length === 0 ? 'true' : '' },
+    fields: (field, values) => [
+      kindFields(field, values),
+      notice(null, `This deletes ${formatAmount((values.permanent ? all : live).length, 'version')}.`),
+    ],
     run: ({ permanent }) => remove(path`subjects/${subject}`, permanent).then(() => navigate('schemas')),
   });
 }

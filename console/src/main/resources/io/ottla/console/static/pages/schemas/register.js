@@ -15,9 +15,12 @@ const body = ({ schema, schemaType, references }) => ({
 });
 
 async function checkCompatibility(values) {
+  // The check below reports whatever makes this look-up fail.
+  const known = await request('POST', path`subjects/${values.subject.trim()}`, body(values)).catch(() => null);
+  if (known) return { blocked: true, view: notice('warning', `This schema is version ${known.version} already.`) };
   const verdict = await request(
     'POST',
-    path`compatibility/subjects/${values.subject}/versions?verbose=true`,
+    path`compatibility/subjects/${values.subject.trim()}/versions?verbose=true`,
     body(values),
   );
   if (verdict.is_compatible) return { view: notice('good', 'The schema is compatible.') };
@@ -56,14 +59,15 @@ export function registerSchema({ subject, schema = '', schemaType = 'AVRO', refe
       field('references', 'References', {
         rows: references?.length ? 7 : 2,
         code: 'json',
-        refusedAs: 'References',
+        refusedAs: /^References/,
         hint: 'Optional: [{"name": "shop.Price", "subject": "price", "version": 1}]',
       }),
     ],
     dryRun: checkCompatibility,
     async run(values) {
-      const { id } = await request('POST', path`subjects/${values.subject}/versions`, body(values));
-      navigate('schemas', { name: values.subject });
+      const name = values.subject.trim();
+      const { id } = await request('POST', path`subjects/${name}/versions`, body(values));
+      navigate('schemas', { name });
       return `Registered with id ${id}.`;
     },
   });

@@ -37,7 +37,7 @@ export function SubjectPage({ name, query }) {
   const mayConfigure = useRight('ALTER_CONFIGS', { subject: name });
   const versions = useVersions(name);
   const { all = [], live = [] } = versions.data ?? {};
-  const mode = usePolling(path`config/${name}?defaultToGlobal=true`, 0).data?.compatibilityLevel;
+  const mode = usePolling(path`config/${name}?defaultToGlobal=true`, 15_000).data?.compatibilityLevel;
   const usual = live.length > 0 ? live : all;
   const { right = usual.at(-1), left = usual.findLast((version) => version < right) ?? right } = query;
   const before = useVersion(name, left);
@@ -54,7 +54,7 @@ export function SubjectPage({ name, query }) {
           mayConfigure && button('Change compatibility mode', () => changeCompatibility(name, mode)),
           mayDelete && [
             dangerButton('Delete version', () => deleteVersion(name, choices, right, isDeleted(right))),
-            dangerButton('Delete subject', () => deleteSubject(name, usual, live.length === 0)),
+            dangerButton('Delete subject', () => deleteSubject(name, all, live)),
           ],
         ),
     ),

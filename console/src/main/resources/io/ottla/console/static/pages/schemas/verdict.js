@@ -113,7 +113,9 @@ function lineOfMistake(message, text, schemaType) {
     const field = protoDeclarations(text).findLast((one) => one.owner === owner && one.name === name);
     return field && lineAt(text, field.index);
   }
-  const word = message.match(AVRO_NAME)?.slice(1).find(Boolean);
+  const named = message.match(AVRO_NAME)?.slice(1).find(Boolean);
+  // The parser adds the namespace to a short name.
+  const word = text.includes(`"${named}"`) ? named : named?.split('.').at(-1);
   const places = text.split(`"${word}"`);
   // Of several equal names, only the second of two is known to be the wrong one.
   const known = places.length === 2 || message.startsWith('Undefined') || (places.length === 3 && /^(Duplicate|Can't)/.test(message));

@@ -1,5 +1,6 @@
 import { clusterApi, consoleApi, path, request } from '../../core/api.js';
-import { parseSettings } from '../../core/format.js';
+import { formatDuration, parseSettings } from '../../core/format.js';
+import { usePolling } from '../../core/polling.js';
 import { navigate } from '../../core/router.js';
 import { h } from '../../core/view.js';
 import { notice } from '../../widgets/blocks.js';
@@ -18,6 +19,12 @@ const withoutUnit = async ({ name, value }) =>
     ? request('GET', consoleApi('plain-setting', { name, value }))
     : { name, value };
 
+/** Shows how the node reads a time. */
+function ReadTime({ name, value = '' }) {
+  const { data, error } = usePolling(/^\s*\d/.test(value) && consoleApi('plain-setting', { name, value }), 0);
+  return h('small', { role: 'status' }, error?.message ?? (data && `That is ${formatDuration(Number(data.value))}.`));
+}
+
 /** Names a topic's own settings that have no effect. The topic exists, so a failure here must not read as its creation's. */
 const idleSettings = (name) =>
   request('GET', consoleApi(path`topics/${name}/settings`)).then(
@@ -30,7 +37,7 @@ export function createTopic() {
     title: 'Create a topic',
     effect: 'Creates an empty topic. Its Settings tab explains every setting.',
     verb: 'Create',
-    fields: (field) => [
+    fields: (field, values) => [
       field('name', 'Name', {
         required: true,
         maxLength: 249,
@@ -51,19 +58,24 @@ export function createTopic() {
       }),
       field('retention.ms', 'Retention', {
         placeholder: 'Cluster default',
-        hint: 'Older records are deleted. A time such as 12h or 7d, or milliseconds; -1 keeps them forever.',
+        hint: 'Older records are deleted. A time such as 12h or 7d; -1 keeps them forever.',
       }),
+      h(ReadTime, { name: 'retention.ms', value: values['retention.ms'] }),
       field('more', 'Other settings', { rows: 2, hint: 'One name=value on each line.' }),
     ],
     async run({ name, partitions, replicas, more, ...settings }) {
       const chosen = Object.entries(settings)
         .filter(([, value]) => value)
         .map(([key, value]) => ({ name: key, value }));
+      if (/^\s*[\d.]+\s*$/.test(settings['retention.ms'])) throw new Error('Give the retention a unit, as in 7d or 500ms.');
+      const all = [...chosen, ...parseSettings(more)];
+      const twice = all.find((one, index) => all.findIndex((other) => other.name === one.name) < index);
+      if (twice) throw new Error(`${twice.name} has two values. Remove one.`);
       await request('POST', clusterApi('topics'), {
         topic_name: name,
         partitions_count: Number(partitions) || undefined,
         replication_factor: Number(replicas) || undefined,
-        configs: await Promise.all([...chosen, ...parseSettings(more)].map(withoutUnit)),
+        configs: await Promise.all(all.map(withoutUnit)),
       });
       const warnings = more?.trim() ? await idleSettings(name) : [];
       // Another page would close the dialog.
@@ -98,6 +110,7 @@ export function changeSetting(topic, { name, value, documentation }, purpose) {
       field('value', 'Value', { hint: documentation }),
       /\.(ms|bytes)$/.test(name) &&
         h('small', null, `A unit may follow the number, as in ${name.endsWith('.ms') ? '7d' : '1GiB'}.`),
+      name.endsWith('.ms') && h(ReadTime, { name, value: values.value }),
       lossNotice(name, values.value, topic),
     ],
     async run(values) {

@@ -3,7 +3,7 @@ import { formatBytes, formatCount, formatDuration, formatShort, formatTime } fro
 import { usePolling } from '../../core/polling.js';
 import { h } from '../../core/view.js';
 import { addPartitions, changeSetting, purposeNotice } from './changes.js';
-import { contractCard, contractNotice } from './contract.js';
+import { changeContract, contractCard, contractFigure, contractNotice, contractOf, settingsApi } from './contract.js';
 import { deleteRecords, deleteTopic } from './deletions.js';
 import { PartitionsTab } from './partitions.js';
 import { backupFigure, backupNotice, blockedNotice, sizes, storageCard } from './storage.js';
@@ -50,8 +50,7 @@ function meaning(text) {
   return h('details.meaning', null, h('summary', null, text.slice(0, end)), text.slice(end));
 }
 
-function SettingsTab({ name, editable, purpose }) {
-  const settings = usePolling(consoleApi(path`topics/${name}/settings`), 5000);
+function SettingsTab({ name, settings, editable, purpose }) {
   const columns = [
     column('Setting', (row) => [h('code', null, row.name), ' ', row.overridden && badge('set')]),
     column('Value', settingValue),
@@ -96,12 +95,13 @@ function groupsCard(use) {
 }
 
 /** A topic that Ottla needs gets no buttons: a record, a deletion or another partition would break its user. */
-function actions({ summary, operations, purpose }, backup) {
+function actions({ summary, operations, purpose }, backup, contract) {
   const may = (operation) => !purpose && operations.includes(operation);
   return [
-    may('WRITE') && primaryButton('Produce', () => produceRecord(summary)),
+    may('WRITE') && primaryButton('Produce', () => produceRecord(summary, contract)),
     menu(
       may('ALTER') && button('Add partitions', () => addPartitions(summary)),
+      may('ALTER_CONFIGS') && button('Contract', () => changeContract(summary.name)),
       may('DELETE') && [
         dangerButton('Delete records', () => deleteRecords(summary, 'timestamp')),
         dangerButton('Empty topic', () => deleteRecords(summary, 'end')),
@@ -115,11 +115,13 @@ export function TopicPage({ name, query, overview }) {
   const result = usePolling(consoleApi(path`topics/${name}`));
   const use = usePolling(consoleApi(path`topics/${name}/use`), 10_000);
   const tier = usePolling(path`tier/status?topic=${name}`, 5000);
+  const settings = usePolling(settingsApi(name), 5000);
+  const contract = settings.data && contractOf(settings.data);
   const subjects = useSubjectsOf(name, overview.data?.has_schemas);
   const tiered = tier.data?.partitions ?? [];
   const backup = tier.data?.backup?.topics[0];
   return [
-    pageHeader(name, 'Topic', result.data && actions(result.data, tier.data?.backup)),
+    pageHeader(name, 'Topic', result.data && actions(result.data, tier.data?.backup, contract)),
     loaded(result, ({ summary, operations, purpose, violations = [] }) => [
       purposeNotice(purpose),
       contractNotice(violations),
@@ -135,6 +137,7 @@ export function TopicPage({ name, query, overview }) {
         Partitions: formatCount(summary.partitions),
         Replicas: summary.replicas,
         'Cleanup policy': summary.cleanup_policy ?? '–',
+        Contract: contractFigure(contract),
         Groups: formatCount(use.data?.groups.length),
         ...(subjects.length > 0 && { Subjects: h('span.row', null, subjects.map((one) => linkTo('schemas', one))) }),
       }),
@@ -144,7 +147,7 @@ export function TopicPage({ name, query, overview }) {
         ...(tiered.length > 0 && { Storage: () => storageCard(tier) }),
         ...(violations.length > 0 && { Contract: () => contractCard(violations) }),
         Groups: () => groupsCard(use),
-        Settings: () => h(SettingsTab, { name, purpose, editable: operations.includes('ALTER_CONFIGS') }),
+        Settings: () => h(SettingsTab, { name, settings, purpose, editable: operations.includes('ALTER_CONFIGS') }),
       }),
     ]),
   ];
