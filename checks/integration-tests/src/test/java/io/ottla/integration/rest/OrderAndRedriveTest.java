@@ -236,6 +236,60 @@ class OrderAndRedriveTest extends QueueNodes {
         assertThat(report.warnings()).singleElement().asString().contains("made anew");
     }
 
+    @Test
+    void aChoiceFindsTheLaterLetterOfAJobAndLeavesTheOtherOpen() throws Exception {
+        QueueCalls twice = queue("twice", 1);
+        produce("twice", Stream.of("a:1", "b:2"));
+        for (String reason : List.of("old", "new")) {
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> admin.alterShareGroupOffsets(
+                                    "twice", Map.of(new TopicPartition("twice", 0), 0L))
+                            .all()
+                            .get());
+            twice.lease(1, "max_records=10").forEach(job -> twice.settle(1, job, "reject?reason=" + reason));
+            awaitDepth(twice, reason.equals("old") ? 2 : 4);
+        }
+        Function<String, LetterChoice> withReason = reason ->
+                new LetterChoice(Set.of(), Optional.empty(), Optional.of(reason), Optional.empty(), Optional.empty());
+
+        assertThat(redrive("twice", LetterChoice.ALL, false, false).done()).isEqualTo(2);
+        assertThat(redrive("twice", withReason.apply("new"), false, false).done())
+                .isEqualTo(2);
+        assertThat(redrive("twice", withReason.apply("old"), true, true).done()).isEqualTo(2);
+
+        assertThat(redrive("twice", LetterChoice.ALL, false, true).letters())
+                .extracting(Redrive.Listed::reason)
+                .containsExactly("new", "new");
+        assertThat(values(twice.lease(1, "max_records=10"))).containsExactly("a:1", "b:2");
+    }
+
+    @Test
+    void runsThatFindNoRoomKeepTheOrderOfEachKey() throws Exception {
+        int count = 30_000;
+        QueueCalls slow = queue("slow", 1, ORDERED);
+        produce("slow", IntStream.range(0, count).mapToObj(number -> "k" + number % 500 + ":" + number));
+        work("slow", "slow", count, _ -> AcknowledgeType.REJECT);
+        awaitDepth(slow, count);
+        var impatient = new Redrive.Order("slow", LetterChoice.ALL, false, true, Duration.ZERO, Optional.empty());
+        Map<String, Long> lastAccepted = new HashMap<>();
+        List<Long> overtaken = new ArrayList<>();
+
+        try (ExecutorService operator = Executors.newSingleThreadExecutor()) {
+            Future<?> runs = operator.submit(() -> await().atMost(PATIENCE)
+                    .until(() -> redrive(impatient).warnings().isEmpty()));
+            work("slow", "slow", count, job -> {
+                if (lastAccepted.merge(job.key(), job.offset(), Math::max) > job.offset()) {
+                    overtaken.add(job.offset());
+                }
+                return AcknowledgeType.ACCEPT;
+            });
+            runs.get();
+        }
+
+        assertThat(overtaken.size()).isZero();
+    }
+
     private static void awaitDepth(QueueCalls queue, int letters) {
         String series = "ottla_queue_dead_letters{consumergroup=\"" + queue.name + "\",";
         await().atMost(PATIENCE).untilAsserted(() -> {
@@ -258,12 +312,12 @@ class OrderAndRedriveTest extends QueueNodes {
     }
 
     private static Redrive.Report redrive(String group, LetterChoice choice, boolean dismiss, boolean execute) {
+        return redrive(new Redrive.Order(group, choice, dismiss, execute, PATIENCE, Optional.empty()));
+    }
+
+    private static Redrive.Report redrive(Redrive.Order order) {
         try (ClusterClients clients = ClusterClients.anonymous(nodes.bootstrapServers())) {
-            return Redrive.run(
-                    clients,
-                    "test",
-                    admin,
-                    new Redrive.Order(group, choice, dismiss, execute, PATIENCE, Optional.empty()));
+            return Redrive.run(clients, "test", admin, order);
         }
     }
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicIdPartition;
@@ -41,13 +42,24 @@ final class LetterCalls implements AutoCloseable {
 
     /** The stored answers, in the order of the calls. Blocks. */
     List<LetterCall.Answer> send(TopicIdPartition partition, List<LetterCall> calls) {
-        long beganNs = System.nanoTime();
-        while (true) {
+        return retrying(() -> {
             try {
                 return ask(partition, calls);
             } catch (RetriableException passing) {
                 open.values().forEach(BrokerConnection::close);
                 open.clear();
+                throw passing;
+            }
+        });
+    }
+
+    /** Repeats a request while leaders or coordinators move. Blocks. */
+    static <T> T retrying(Supplier<T> request) {
+        long beganNs = System.nanoTime();
+        while (true) {
+            try {
+                return request.get();
+            } catch (RetriableException passing) {
                 if (System.nanoTime() - beganNs > RETRY_FOR.toNanos()) {
                     throw passing;
                 }
@@ -56,7 +68,7 @@ final class LetterCalls implements AutoCloseable {
         }
     }
 
-    void pause() {
+    static void pause() {
         Utils.sleep(PAUSE_MS);
     }
 

@@ -2,16 +2,13 @@ package io.ottla.admin.group;
 
 import io.ottla.admin.Partitions;
 import io.ottla.clients.ClusterClients;
-import io.ottla.clients.read.FetchingReader;
 import io.ottla.clients.read.RecordReader;
 import io.ottla.limits.conventions.HandledLetters;
 import io.ottla.limits.conventions.HandledLetters.Source;
 import io.ottla.limits.conventions.Letter;
 import io.ottla.limits.conventions.LetterTopic;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,22 +19,12 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.LeaderNotAvailableException;
-import org.apache.kafka.common.errors.TimeoutException;
 
 /** Reads the dead letters of a queue that are neither redriven nor dismissed, up to the ends that their topics had at its start. */
 final class OpenLetters {
-    private static final RecordReader.Options READING = new RecordReader.Options(
-            IsolationLevel.READ_UNCOMMITTED, RecordReader.Reset.EARLIEST, 1 << 20, 1 << 20, 100);
-
-    private static final Duration SILENCE = Duration.ofSeconds(20);
-    /** A failover writes a letter again at most so many letters later. */
-    private static final int REPEATS_WITHIN = 50_000;
-
     private final ClusterClients clients;
     private final String clientId;
     private final String group;
@@ -52,10 +39,9 @@ final class OpenLetters {
      * An open letter.
      *
      * @param range what a call on it covers
-     * @param repeated whether an earlier open letter stands for the same failure
-     * @param current whether it is of today's topic of that name
+     * @param current whether it names the id that its job's topic has now
      */
-    record Open(Letter letter, Source source, HandledLetters.Range range, boolean repeated, boolean current) {}
+    record Open(Letter letter, Source source, HandledLetters.Range range, boolean current) {}
 
     /** Blocks. */
     OpenLetters(ClusterClients clients, String clientId, Admin admin, String group) {
@@ -111,58 +97,32 @@ final class OpenLetters {
 
     /** Visits them in the order of each partition of their topics, as long as the visitor returns true. Returns whether it always has. */
     boolean visit(Predicate<Open> visitor) {
-        Set<String> recent = new LinkedHashSet<>();
-        try (RecordReader reader = new FetchingReader(clients.connections(clientId), READING)) {
-            for (var source : sources.entrySet()) {
-                if (!visit(reader, source.getKey(), source.getValue(), recent, visitor)) {
-                    return false;
-                }
-                reader.remove(List.of(source.getKey()));
-            }
+        try (RecordReader reader = StoredRange.reader(clients, clientId)) {
+            return sources.entrySet().stream()
+                    .allMatch(source -> visit(reader, source.getKey(), source.getValue(), visitor));
         }
-        return true;
     }
 
-    private boolean visit(
-            RecordReader reader, TopicPartition letters, Source source, Set<String> recent, Predicate<Open> visitor) {
+    private boolean visit(RecordReader reader, TopicPartition letters, Source source, Predicate<Open> visitor) {
         long end = Objects.requireNonNull(ends.get(letters));
+        long first = handled.values().stream()
+                .mapToLong(one -> one.firstOpen(source))
+                .min()
+                .orElse(end);
         Map<TopicPartition, Long> behindLast = new HashMap<>();
-        reader.seek(
-                letters,
-                handled.values().stream()
-                        .mapToLong(one -> one.firstOpen(source))
-                        .min()
-                        .orElse(end),
-                end);
-        long movedNs = System.nanoTime();
-        for (long position = reader.position(letters); position < end; position = reader.position(letters)) {
-            for (ConsumerRecord<byte[], byte[]> record : reader.poll(Duration.ofSeconds(1), _ -> true)) {
-                Letter letter =
-                        Letter.of(record).filter(found -> isOpen(found, source)).orElse(null);
-                if (letter == null) {
-                    continue;
-                }
-                long from = Objects.requireNonNullElse(behindLast.put(letter.partition(), record.offset() + 1), 0L);
-                String topicId = letter.header("topic.id");
-                boolean repeated = !recent.add(topicId + LetterChoice.nameOf(letter));
-                if (recent.size() > REPEATS_WITHIN) {
-                    recent.remove(recent.iterator().next());
-                }
-                // A letter of 0.4.0 names no id.
-                boolean current = topicId.isEmpty()
-                        || topicId.equals(topicId(letter.partition().topic()).toString());
-                if (!visitor.test(
-                        new Open(letter, source, new HandledLetters.Range(from, record.offset()), repeated, current))) {
-                    return false;
-                }
+        return new StoredRange(letters, first, end).visit(reader, record -> {
+            Letter letter =
+                    Letter.of(record).filter(found -> isOpen(found, source)).orElse(null);
+            if (letter == null) {
+                return true;
             }
-            if (reader.position(letters) != position) {
-                movedNs = System.nanoTime();
-            } else if (System.nanoTime() - movedNs > SILENCE.toNanos()) {
-                throw new TimeoutException("the dead letters in " + letters + " cannot be read");
-            }
-        }
-        return true;
+            long from = Objects.requireNonNullElse(behindLast.put(letter.partition(), record.offset() + 1), 0L);
+            String topicId = letter.header("topic.id");
+            // A letter of 0.4.0 names no id.
+            boolean current = topicId.isEmpty()
+                    || topicId.equals(topicId(letter.partition().topic()).toString());
+            return visitor.test(new Open(letter, source, new HandledLetters.Range(from, record.offset()), current));
+        });
     }
 
     private boolean isOpen(Letter letter, Source source) {

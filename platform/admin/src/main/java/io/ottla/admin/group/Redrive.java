@@ -2,6 +2,7 @@ package io.ottla.admin.group;
 
 import io.ottla.admin.Partitions;
 import io.ottla.clients.ClusterClients;
+import io.ottla.clients.read.RecordReader;
 import io.ottla.limits.conventions.KeyWaits;
 import io.ottla.limits.conventions.Letter;
 import io.ottla.limits.conventions.LetterCall;
@@ -10,10 +11,15 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicIdPartition;
@@ -29,12 +35,18 @@ public final class Redrive {
     /** A job is finished a moment after its letter is written. */
     private static final int UNFINISHED_RETRIES = 5;
 
+    /** A failover writes a letter again at most so many letters later. */
+    private static final int REPEATS_WITHIN = 50_000;
+
     private final OpenLetters letters;
+    private final RecordReader jobs;
+    private final Admin admin;
     private final LetterCalls calls;
     private final Order order;
     private final Map<TopicPartition, Long> logStarts;
     private final Map<TopicPartition, List<Pending>> pending = new HashMap<>();
     private final Set<TopicPartition> full = new HashSet<>();
+    private final SequencedSet<String> lastChosen = new LinkedHashSet<>();
     private final List<Listed> listed = new ArrayList<>();
     private final Map<Obstacle, Long> left = new EnumMap<>(Obstacle.class);
     private int unfinishedRetries = UNFINISHED_RETRIES;
@@ -81,11 +93,12 @@ public final class Redrive {
             List<Listed> letters,
             List<String> warnings) {}
 
-    private record Pending(LetterCall call, boolean counts) {}
+    /** With a {@code digest}, the call holds only if the topic has that job at its offset. */
+    private record Pending(LetterCall call, boolean counts, Optional<String> digest) {}
 
     private enum Obstacle {
         EARLIER_TOPIC(
-                "the topic was deleted and made anew since. Dismiss them, or send them back with 'ottla produce --send-back'"),
+                "the topic was made anew or restored since, and is not known to have their jobs. Dismiss them, or send them back with 'ottla produce --send-back'"),
         GONE("neither the topic nor the letter has the job. Dismiss them"),
         UNFINISHED("the queue has not finished their jobs, as after a reset. Dismiss them, or try again later"),
         NO_ROOM("their partition has 10,000 redriven jobs unfinished. Start workers, and run this again"),
@@ -98,7 +111,9 @@ public final class Redrive {
         }
     }
 
-    private Redrive(OpenLetters letters, LetterCalls calls, Admin admin, Order order) {
+    private Redrive(OpenLetters letters, RecordReader jobs, LetterCalls calls, Admin admin, Order order) {
+        this.jobs = jobs;
+        this.admin = admin;
         this.letters = letters;
         this.calls = calls;
         this.order = order;
@@ -113,8 +128,9 @@ public final class Redrive {
     public static Report run(ClusterClients clients, String clientId, Admin admin, Order order) {
         long beganNs = System.nanoTime();
         OpenLetters letters = new OpenLetters(clients, clientId, admin, order.group());
-        try (LetterCalls calls = new LetterCalls(clients.connections(clientId), admin, order.group())) {
-            Redrive run = new Redrive(letters, calls, admin, order);
+        try (LetterCalls calls = new LetterCalls(clients.connections(clientId), admin, order.group());
+                RecordReader jobs = StoredRange.reader(clients, clientId)) {
+            Redrive run = new Redrive(letters, jobs, calls, admin, order);
             boolean whole = letters.visit(letter -> {
                 run.take(letter);
                 return order.limit()
@@ -129,14 +145,15 @@ public final class Redrive {
     private void take(OpenLetters.Open found) {
         Letter letter = found.letter();
         seen++;
-        if (found.repeated()) {
-            call(found, LetterCall.Kind.DISMISS);
+        if (!order.choice().has(letter)) {
+            open++;
+            return;
+        }
+        if (isRepeated(letter)) {
+            call(found, LetterCall.Kind.DISMISS, false, Optional.empty());
             return;
         }
         open++;
-        if (!order.choice().has(letter)) {
-            return;
-        }
         chosen++;
         newestMs = Math.max(newestMs, letter.record().timestamp());
         if (listed.size() < MAX_LISTED) {
@@ -147,33 +164,42 @@ public final class Redrive {
                     key == null ? null : KeyWaits.name(key),
                     LetterChoice.reasonOf(letter)));
         }
+        boolean inLog = letter.job() >= logStarts.getOrDefault(letter.partition(), 0L);
         if (order.dismiss()) {
-            call(found, LetterCall.Kind.DISMISS);
-        } else if (!found.current()) {
-            leave(Obstacle.EARLIER_TOPIC);
+            call(found, LetterCall.Kind.DISMISS, true, Optional.empty());
         } else if (letter.hasCopy()) {
-            call(found, LetterCall.Kind.REDRIVE_COPY);
-        } else if (letter.job() >= logStarts.getOrDefault(letter.partition(), 0L)) {
-            call(found, LetterCall.Kind.REDRIVE);
-        } else {
+            boolean compares = inLog && !found.current();
+            call(
+                    found,
+                    LetterCall.Kind.REDRIVE_COPY,
+                    true,
+                    compares ? Optional.of(SameJobs.digest(letter)) : Optional.empty());
+        } else if (!inLog) {
             leave(Obstacle.GONE);
+        } else if (found.current()) {
+            call(found, LetterCall.Kind.REDRIVE, true, Optional.empty());
+        } else {
+            leave(Obstacle.EARLIER_TOPIC);
         }
+    }
+
+    /** Only chosen letters stand for each other. Otherwise dismissing a job's old letter would also end its new one. */
+    private boolean isRepeated(Letter letter) {
+        boolean repeated = !lastChosen.add(letter.header("topic.id") + LetterChoice.nameOf(letter));
+        if (lastChosen.size() > REPEATS_WITHIN) {
+            lastChosen.removeFirst();
+        }
+        return repeated;
     }
 
     private void leave(Obstacle obstacle) {
         left.merge(obstacle, 1L, Long::sum);
     }
 
-    private void call(OpenLetters.Open found, LetterCall.Kind kind) {
-        if (!order.execute()) {
-            done += found.repeated() ? 0 : 1;
-            return;
-        }
+    private void call(OpenLetters.Open found, LetterCall.Kind kind, boolean counts, Optional<String> digest) {
+        var call = new LetterCall(found.source(), found.range(), found.letter().job(), kind);
         pending.computeIfAbsent(found.letter().partition(), _ -> new ArrayList<>())
-                .add(new Pending(
-                        new LetterCall(
-                                found.source(), found.range(), found.letter().job(), kind),
-                        !found.repeated()));
+                .add(new Pending(call, counts, digest));
         if (++pendingCalls >= MAX_PENDING) {
             flush();
         }
@@ -181,16 +207,47 @@ public final class Redrive {
 
     private void flush() {
         pending.forEach((partition, all) -> {
-            for (int from = 0; from < all.size(); from += LetterCall.MAX_CALLS) {
-                settle(partition, all.subList(from, Math.min(all.size(), from + LetterCall.MAX_CALLS)));
+            List<Pending> valid = withoutOtherJobs(partition, all);
+            if (order.execute()) {
+                valid.stream()
+                        .gather(Gatherers.windowFixed(LetterCall.MAX_CALLS))
+                        .forEach(some -> settle(partition, some));
+            } else {
+                done += valid.stream().filter(Pending::counts).count();
             }
         });
         pending.clear();
         pendingCalls = 0;
     }
 
+    private List<Pending> withoutOtherJobs(TopicPartition partition, List<Pending> all) {
+        Map<Long, String> stored = SameJobs.digests(
+                jobs,
+                admin,
+                partition,
+                all.stream()
+                        .filter(one -> one.digest().isPresent())
+                        .map(one -> one.call().job())
+                        .collect(Collectors.toCollection(TreeSet::new)));
+        List<Pending> valid = new ArrayList<>();
+        for (Pending one : all) {
+            if (one.digest().isEmpty()
+                    || one.digest().get().equals(stored.get(one.call().job()))) {
+                valid.add(one);
+            } else {
+                leave(Obstacle.EARLIER_TOPIC);
+            }
+        }
+        return valid;
+    }
+
     /** Repeats the calls that may pass later, while the partition's workers make room. */
     private void settle(TopicPartition partition, List<Pending> some) {
+        if (full.contains(partition)) {
+            // The workers may have made room since, but these jobs would overtake the ones that were left.
+            some.stream().filter(Pending::counts).forEach(_ -> leave(Obstacle.NO_ROOM));
+            return;
+        }
         long movedNs = System.nanoTime();
         for (List<Pending> rest = some; !rest.isEmpty(); ) {
             List<LetterCall.Answer> answers = calls.send(
@@ -217,7 +274,7 @@ public final class Redrive {
             }
             rest = again;
             if (!rest.isEmpty()) {
-                calls.pause();
+                LetterCalls.pause();
             }
         }
     }

@@ -38,6 +38,7 @@ final class GroupPlan {
 
     private final Survey survey;
     private final Plan plan;
+    private final LetterPlan letters;
     private final Set<Uuid> restoredIds = new HashSet<>();
     private final Map<TopicPartition, Survey.Range> ranges = new HashMap<>();
 
@@ -69,6 +70,7 @@ final class GroupPlan {
     GroupPlan(Survey survey, Map<TopicIdPartition, Survey.Range> restored, Plan plan) {
         this.survey = survey;
         this.plan = plan;
+        this.letters = new LetterPlan(survey.here().image(), restored);
         restored.forEach((id, range) -> {
             restoredIds.add(id.topicId());
             ranges.put(id.topicPartition(), range);
@@ -210,6 +212,7 @@ final class GroupPlan {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         List<String> notes = new ArrayList<>();
         Set<String> fromStart = new TreeSet<>();
+        List<Action> actions = new ArrayList<>();
         for (StatePart.Offset one : missing) {
             Survey.Range log = Objects.requireNonNull(ranges.get(partition(one)));
             Optional<StatePart.Offset> earlier =
@@ -233,12 +236,17 @@ final class GroupPlan {
                     .map(StatePart.Offset::metadata)
                     .orElse("");
             offsets.put(partition(one), new OffsetAndMetadata(committed, metadata));
+            if (group.saved().share()) {
+                actions.addAll(letters.marks(group.saved(), partition(one), metadata));
+                // Below the log's start, a redriven job is left only in its letter.
+                if (metadata.isEmpty()
+                        && earlier.filter(saved -> !saved.metadata().isEmpty()).isPresent()) {
+                    notes.add("its handled dead letters of " + partition(one) + " are open again");
+                }
+            }
         }
-        plan.restore(
-                "group",
-                name,
-                Job.count(offsets.size(), "offset"),
-                new Commit(name, group.saved().share(), offsets));
+        actions.addFirst(new Commit(name, group.saved().share(), offsets));
+        plan.restore("group", name, Job.count(offsets.size(), "offset"), actions.toArray(Action[]::new));
         notes.forEach(note -> plan.note("group", name, note));
         if (!fromStart.isEmpty()) {
             plan.note(

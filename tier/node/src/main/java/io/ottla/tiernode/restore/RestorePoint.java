@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
@@ -193,6 +194,7 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
                                 : ", the oldest that the store has. It lacks records from before then, so reset the groups that wrote those"));
         Map<List<Object>, StatePart.Offset> least = new HashMap<>();
         visitOffsets(chosen, least::put);
+        Map<List<Object>, StatePart.Offset> then = Map.copyOf(least);
         // A group that was reset since then had that work still to do.
         for (Saved later : saved.subList(0, saved.indexOf(chosen))) {
             visitOffsets(
@@ -200,7 +202,17 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
                     (place, one) -> least.computeIfPresent(
                             place, (same, known) -> one.offset() < known.offset() ? one : known));
         }
-        return (group, newest) -> Optional.ofNullable(least.get(place(group, newest)));
+        return (group, newest) -> {
+            List<Object> place = place(group, newest);
+            StatePart.Offset safe = least.get(place);
+            if (safe == null || !group.share()) {
+                return Optional.ofNullable(safe);
+            }
+            // The job of a letter that was handled later may have failed again, and the store may lack its new letter.
+            String handled = Objects.requireNonNull(then.get(place)).metadata();
+            return Optional.of(
+                    new StatePart.Offset(safe.topic(), safe.topicId(), safe.partition(), safe.offset(), handled));
+        };
     }
 
     private void visitOffsets(Saved state, BiConsumer<List<Object>, StatePart.Offset> visitor) throws IOException {

@@ -7,8 +7,14 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.admin.group.GroupPositions;
+import io.ottla.admin.group.SavedLetters;
+import io.ottla.admin.topic.DeadLetterTopic;
+import io.ottla.clients.ClusterClients;
+import io.ottla.limits.conventions.LetterTopic;
+import io.ottla.limits.level.Capability;
 import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.saved.StateWriter;
+import io.ottla.tiernode.job.TierContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,15 +28,17 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.internals.Topic;
 
 /**
- * Reads groups' offsets and settings. A share group's start offsets stand for its committed ones. Blocks.
+ * Reads groups' offsets and settings. A share group's start offsets stand for its committed ones, and its handled dead letters
+ * for their metadata. Blocks.
  *
  * @param image older than the offsets, so that an offset of a deleted topic never gets the id of its successor
  */
-record SavedGroups(Admin admin, MetadataImage image) {
+record SavedGroups(Admin admin, ClusterClients clients, MetadataImage image) {
     private static final int GROUPS_AT_ONCE = 20;
 
     /** Fails if any group cannot be read, because a state that lacks groups must not displace a whole one. */
@@ -74,13 +82,15 @@ record SavedGroups(Admin admin, MetadataImage image) {
 
     /** Sends the request. The supplier waits for its answer. */
     private Supplier<StatePart.Group> ask(String group, boolean share) {
+        // The letters come first, so that the start offsets cover the unfinished jobs of those that are redriven.
+        Map<TopicPartition, String> handled = share ? handledLetters(group) : Map.of();
         KafkaFuture<GroupPositions> asked = GroupPositions.ask(admin, group, share);
         return () -> {
             try {
                 return new StatePart.Group(
                         group,
                         share,
-                        offsets(result(asked)),
+                        offsets(result(asked), handled),
                         image.config(new ConfigResource(ConfigResource.Type.GROUP, group)));
             } catch (GroupIdNotFoundException deleted) {
                 return new StatePart.Group(group, share, List.of(), Map.of());
@@ -88,7 +98,24 @@ record SavedGroups(Admin admin, MetadataImage image) {
         };
     }
 
-    private List<StatePart.Offset> offsets(GroupPositions found) {
+    private Map<TopicPartition, String> handledLetters(String group) {
+        try {
+            return image.allows(Capability.ORDERED_QUEUES) && mayHaveLetters(group)
+                    ? SavedLetters.read(clients, TierContext.CLIENT_ID, group)
+                    : Map.of();
+        } catch (GroupIdNotFoundException deleted) {
+            return Map.of();
+        }
+    }
+
+    private boolean mayHaveLetters(String group) {
+        String prefix = LetterTopic.namePrefix(group);
+        return image.config(new ConfigResource(ConfigResource.Type.GROUP, group))
+                        .containsKey(DeadLetterTopic.SETTING)
+                || image.topics().all().stream().anyMatch(topic -> topic.name().startsWith(prefix));
+    }
+
+    private List<StatePart.Offset> offsets(GroupPositions found, Map<TopicPartition, String> handled) {
         List<StatePart.Offset> offsets = new ArrayList<>();
         found.offsets()
                 .forEach((partition, offset) -> offsets.add(new StatePart.Offset(
@@ -96,7 +123,7 @@ record SavedGroups(Admin admin, MetadataImage image) {
                         image.topics().topic(partition.topic()).map(TopicImage::id),
                         partition.partition(),
                         offset.offset(),
-                        offset.metadata())));
+                        handled.getOrDefault(partition, offset.metadata()))));
         return offsets;
     }
 }

@@ -133,7 +133,7 @@ public final class StateSaver implements WarningSource {
             @Override
             public void fill(StateWriter writer) throws IOException {
                 try (Admin admin = context.openAdmin()) {
-                    new SavedGroups(admin, context.image()).save(writer);
+                    new SavedGroups(admin, context.node().clients(), context.image()).save(writer);
                     SavedGroups.requireCoordinators(context.image());
                     schemas = new SavedSchemas(context, admin).save(writer);
                     new AccessRules(admin).save(writer);

@@ -13,6 +13,8 @@ import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TierTotals;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.limits.conventions.HandledLetters;
+import io.ottla.limits.conventions.LetterTopic;
 import io.ottla.tier.format.Manifest;
 import io.ottla.tier.format.TopicFacts;
 import io.ottla.tier.restore.FoundPartition;
@@ -21,6 +23,7 @@ import io.ottla.tier.saved.StatePart;
 import io.ottla.tiernode.job.Action;
 import io.ottla.tiernode.job.Plan;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -177,6 +181,39 @@ class RestorePlanTest {
                         "slow",
                         new OffsetAndMetadata(10)));
         assertThat(awaited).isEqualTo(Map.of(FIRST, 100L));
+    }
+
+    @Test
+    void noHandledLetterHidesAJobThatIsStillOwed() {
+        Uuid lettersId = new Uuid(1, 7);
+        var letters = new TopicPartition(new LetterTopic("workers", "orders").name(), 0);
+        var source = new HandledLetters.Source(lettersId, 0);
+        String handled = Base64.getEncoder()
+                .encodeToString(HandledLetters.NONE
+                        .with(source, new HandledLetters.Range(0, 3))
+                        .with(source, new HandledLetters.Range(6, 12))
+                        .with(source, new HandledLetters.Range(20, 30))
+                        .toBytes());
+        found(copy("orders", ORDERS, 10, 100, ""), 100);
+        found(copy(letters.topic(), lettersId, 0, 8, ""), 8);
+        LongFunction<Survey.Group> startingAt = start -> {
+            var offset = new StatePart.Offset("orders", Optional.of(ORDERS), 0, start, handled);
+            return new Survey.Group(
+                    new StatePart.Group("workers", true, List.of(offset), Map.of()), Map.of(FIRST, offset), Map.of());
+        };
+
+        groups.add(startingAt.apply(50));
+        assertThat(plan(ALL)).doesNotContain("open again");
+        assertThat(actions(LetterPlan.Mark.class))
+                .containsExactly(new LetterPlan.Mark(
+                        "workers",
+                        FIRST,
+                        letters,
+                        List.of(new HandledLetters.Range(0, 3), new HandledLetters.Range(6, 7))));
+
+        groups.set(0, startingAt.apply(5));
+        assertThat(plan(ALL)).contains("its handled dead letters of orders-0 are open again");
+        assertThat(actions(LetterPlan.Mark.class)).isEmpty();
     }
 
     @Test
