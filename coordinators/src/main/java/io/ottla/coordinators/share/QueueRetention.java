@@ -1,5 +1,6 @@
 package io.ottla.coordinators.share;
 
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
@@ -7,6 +8,7 @@ import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.PartitionHandle;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 
 /**
  * Keeps unfinished jobs from the default retention (safety rule S2). Before each retention check it asks all share coordinators where
@@ -35,6 +38,9 @@ public final class QueueRetention implements UnfinishedJobs, WarningSource {
 
     /** The coordinators of a cluster that starts get this long to answer, which is three checks by default. */
     private static final Duration QUIET = Duration.ofMinutes(15);
+
+    private static final String DEFAULT_RETENTION = String.valueOf(
+            TopicSettings.toLogConfig(Map.of(), BrokerSettings.defaults()).retentionMs());
 
     private final OutboundContext node;
     private final PartitionRegistry replicas;
@@ -87,13 +93,31 @@ public final class QueueRetention implements UnfinishedJobs, WarningSource {
         MetadataImage image = node.metadata().image();
         if (image.topics().topic(ShareStateTopic.NAME).isEmpty()
                 || TopicSettings.isRetentionSet(
-                        image.config(ConfigResource.topic(partition.topic())),
-                        node.settings().get())) {
+                        chosenSettings(image, partition), node.settings().get())) {
             return Long.MAX_VALUE;
         }
         return known.map(oldest ->
                         oldest.in(partition).map(OldestJobs.Job::offset).orElse(Long.MAX_VALUE))
                 .orElse(0L);
+    }
+
+    /** A restore and a link set a topic's retention even if nobody has chosen one. In their topics, the default value is no choice. */
+    private static Map<String, String> chosenSettings(MetadataImage image, TopicIdPartition partition) {
+        Map<String, String> settings = image.config(ConfigResource.topic(partition.topic()));
+        return DEFAULT_RETENTION.equals(settings.get("retention.ms")) && isCopy(image, partition.topicId())
+                ? Map.of()
+                : settings;
+    }
+
+    private static boolean isCopy(MetadataImage image, Uuid topic) {
+        return image.tiers().backup(topic).origin().isPresent()
+                || !image.tiers().topic(topic).origin().isEmpty()
+                || image.topics()
+                        .topic(topic)
+                        .flatMap(TopicImage::mirror)
+                        .filter(mirror ->
+                                !mirror.link().isEmpty() && !mirror.state().linked())
+                        .isPresent();
     }
 
     @Override

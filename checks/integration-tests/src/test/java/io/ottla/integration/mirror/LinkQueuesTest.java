@@ -6,16 +6,20 @@ import static io.ottla.integration.mirror.Side.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.admin.Settings;
+import io.ottla.integration.SmallClusters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
@@ -28,7 +32,13 @@ import org.junit.jupiter.api.Test;
 @Tag("part:mirror")
 class LinkQueuesTest {
     private static final Side EAST = new Side();
-    private static final Side WEST = new Side();
+    private static final Side WEST = new Side(
+            SmallClusters.builder()
+                    .set("log.initial.task.delay.ms", "0")
+                    .set("log.retention.check.interval.ms", "100")
+                    .start(),
+            Map.of(),
+            Optional.empty());
 
     @AfterEach
     void deleteLinks() {
@@ -94,6 +104,45 @@ class LinkQueuesTest {
         soon(() -> result(WEST.admin.deleteShareGroups(List.of("jobs")).all()));
         EAST.act("jobs", "truncate-and-restore?confirm=true");
         awaitStartOffset(EAST, jobs, 3);
+    }
+
+    @Test
+    void unfinishedJobsOutlastTheDefaultRetentionAfterAFailover() {
+        TopicPartition backlog = new TopicPartition("backlog", 0);
+        EAST.create("backlog");
+        WEST.link("backlog", EAST);
+        result(EAST.admin.alterShareGroupOffsets("backlog", Map.of(backlog, 0L)).all());
+        awaitStartOffset(WEST, backlog, 0);
+        WEST.act("backlog", "failover");
+        WEST.create("no-queue");
+
+        writeOld("backlog");
+        // The second expiry proves that a whole check has passed since.
+        for (long end : List.of(1L, 2L)) {
+            writeOld("no-queue");
+            soon(() -> assertThat(logStart("no-queue")).isEqualTo(end));
+        }
+        assertThat(logStart("backlog")).isZero();
+
+        result(WEST.admin.alterShareGroupOffsets("backlog", Map.of(backlog, 1L)).all());
+        soon(() -> assertThat(logStart("backlog")).isOne());
+    }
+
+    private static void writeOld(String topic) {
+        WEST.configure(topic, "ottla.retention.by", "timestamp");
+        soon(() -> assertThat(WEST.setting(topic, "ottla.retention.by")).isEqualTo("timestamp"));
+        long eightDaysAgo = System.currentTimeMillis() - Duration.ofDays(8).toMillis();
+        try (var producer = WEST.clients.producer("test", Map.of())) {
+            result(producer.send(new ProducerRecord<>(topic, 0, eightDaysAgo, null, new byte[1])));
+        }
+    }
+
+    private static long logStart(String topic) {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        return result(WEST.admin
+                        .listOffsets(Map.of(partition, OffsetSpec.earliest()))
+                        .partitionResult(partition))
+                .offset();
     }
 
     @Test

@@ -12,27 +12,30 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dead letters of a queue that comes back from the backup, where its topics get new ids. */
+/** The dead letters and old jobs of a queue that comes back from the backup, where its topics get new ids. */
 @Tag("system")
 @Tag("part:queues")
 class RestoredQueueTest {
     private static final int JOBS = 12_000;
+    private static final String RETENTION_BY = "ottla.retention.by";
 
     @TempDir
     Path store;
 
     @Test
-    void openLettersCanBeRedrivenAndHandledOnesStayHandled() throws Exception {
+    void lettersKeepTheirStateAndJobsOutlastTheDefaultRetention() throws Exception {
         String restore;
         try (BackupSite lost = BackupSite.of(BackupSite.nodes(store))) {
             restore = lost.restore();
@@ -52,9 +55,15 @@ class RestoredQueueTest {
             work(lost, 2, "sent"::equals);
             awaitOpen(lost, "12,001 open");
             lost.deleteBefore("mails", 100);
+            lost.create("backlog", 1, Map.of(RETENTION_BY, "timestamp"));
+            lost.create("limited", 1, Map.of(RETENTION_BY, "timestamp", "retention.ms", "86400000"));
+            startAt(lost, "backlog", 0);
+            startAt(lost, "limited", 0);
             lost.tier(0, "flush");
         }
-        try (BackupSite fresh = BackupSite.of(BackupSite.nodes(store))) {
+        try (BackupSite fresh = BackupSite.of(BackupSite.nodes(store)
+                .set("log.initial.task.delay.ms", "0")
+                .set("log.retention.check.interval.ms", "100"))) {
             fresh.tier(0, restore);
 
             assertThat(redrive(fresh, "")).contains("Would redrive 12001 of 12,001 open");
@@ -68,7 +77,45 @@ class RestoredQueueTest {
                     .contains("fails twice", "m0", "m11999")
                     .doesNotContain("sent", "dismissed");
             assertThat(redrive(fresh, "")).contains("no open dead letters");
+
+            sendOld(fresh, "backlog");
+            // The second expiry proves that a whole check has passed since.
+            for (long end = 1; end <= 2; end++) {
+                sendOld(fresh, "limited");
+                awaitLogStart(fresh, "limited", end);
+            }
+            assertThat(logStart(fresh, "backlog")).isZero();
+            startAt(fresh, "backlog", 1);
+            awaitLogStart(fresh, "backlog", 1);
         }
+    }
+
+    private static void startAt(BackupSite site, String topic, long offset) throws Exception {
+        site.admin()
+                .alterShareGroupOffsets("slow", Map.of(new TopicPartition(topic, 0), offset))
+                .all()
+                .get();
+    }
+
+    private static void sendOld(BackupSite site, String topic) throws Exception {
+        long eightDaysAgo = System.currentTimeMillis() - Duration.ofDays(8).toMillis();
+        try (Producer<String, String> producer = site.producer(Map.of())) {
+            producer.send(new ProducerRecord<>(topic, 0, eightDaysAgo, "old", "job"))
+                    .get();
+        }
+    }
+
+    private static void awaitLogStart(BackupSite site, String topic, long offset) {
+        await().atMost(PATIENCE).until(() -> logStart(site, topic) == offset);
+    }
+
+    private static long logStart(BackupSite site, String topic) throws Exception {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        return site.admin()
+                .listOffsets(Map.of(partition, OffsetSpec.earliest()))
+                .partitionResult(partition)
+                .get()
+                .offset();
     }
 
     private static void awaitOpen(BackupSite site, String letters) {
