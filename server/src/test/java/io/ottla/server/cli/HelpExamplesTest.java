@@ -88,6 +88,10 @@ class HelpExamplesTest {
                 0,
                 "group reset word-count --topic events --to-latest --execute --undo-file "
                         + folder.resolve("word-count"));
+        cluster.run(
+                0,
+                "group reset mailers --share --topic events --to-latest --execute --undo-file "
+                        + folder.resolve("mailers"));
         cluster.run(0, "topic create checkout");
         open = cluster.openTransaction("checkout");
 
