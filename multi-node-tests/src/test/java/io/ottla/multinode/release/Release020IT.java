@@ -48,10 +48,12 @@ class Release020IT {
             fixture.recall("data", ReleaseData.class).assertWhole(node);
             QueueData.assertWhole(node);
             assertThat(StreamsData.streamsGroups(node)).containsExactly("clicks");
-            // The upgrade notes have the one change: a repeated verdict gets 200.
+            // The upgrade notes have the one change: a repeated verdict gets 200. A job also has a further field.
             assertThat(Scripts.run(SCRIPT, node, folder))
                     .contains("tieredEnd", "delivery_count")
-                    .isEqualTo(Fixture.printed(RELEASE).replace("\n409\n", "\n200\n"));
+                    .isEqualTo(Fixture.printed(RELEASE)
+                            .replace("\n409\n", "\n200\n")
+                            .replace("\"key\",\"lease_ms\"", "\"key\",\"lease_ends_at\",\"lease_ms\""));
             tier.assertWhole(node);
             PinData.assertWhole(node);
             connector.assertWhole(node);

@@ -206,9 +206,9 @@ class NodeWarningsTest {
                         .toList();
         List<String> rules = find("alert: (\\w+)", "alerts.yml");
 
-        // Lag has a series only while a group has committed offsets.
+        // A group has series only while it exists.
         assertThat(selectors)
-                .filteredOn(selector -> !selector.equals("kafka_consumergroup_lag_sum"))
+                .filteredOn(selector -> !selector.startsWith("kafka_consumergroup_"))
                 .isNotEmpty()
                 .allSatisfy(selector -> assertThat(series).as(selector).anyMatch(line -> line.startsWith(selector)));
         assertThat(find("(?m)^\\| `(\\w+)` \\|.*\\| `Ottla\\w+` \\|$", "monitoring.md"))

@@ -374,6 +374,16 @@ class OlderFoldersTest {
         }
     }
 
+    private static int leaderEpoch(BackupSite site) throws Exception {
+        TopicPartition orders = new TopicPartition("orders", 0);
+        return site.admin()
+                .listOffsets(Map.of(orders, OffsetSpec.latest()))
+                .partitionResult(orders)
+                .get()
+                .leaderEpoch()
+                .orElseThrow();
+    }
+
     private long marks() {
         return TieredTopic.files(store(), "").stream()
                 .filter(file -> file.toString().contains("/retired/DELETED"))
@@ -430,9 +440,12 @@ class OlderFoldersTest {
             site.send("orders", 200);
             site.tier(0, "flush");
             List<String> former = site.read("orders");
+            int forgotten = leaderEpoch(site);
             putBack.execute();
             new ShownWarnings(site.cluster(), 1)
                     .awaitRaised("tiered_storage", "topic orders", "has records that the topic lacks");
+            // Only its epoch tells a later record from one of the copy.
+            await().atMost(PATIENCE).until(() -> leaderEpoch(site) > forgotten);
             site.set("ottla.backup.interval.ms", "3600000");
             site.cluster().send("orders", "written", "since");
             List<String> own = site.read("orders");
