@@ -99,16 +99,16 @@ final class TierNode implements AutoCloseable {
     }
 
     CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log) {
-        return forRebuild(indexes ->
-                new Comparison(indexes, indexes.catalog(pointer.manifest().orElseThrow()), log).firstDifference());
+        return forRebuild(
+                indexes -> new Comparison(indexes.catalog(pointer.manifest().orElseThrow()), log).firstDifference());
     }
 
-    CompletableFuture<Optional<Tiering.Loaded>> load(TierPointer load, long offset, int lastEpoch) {
+    CompletableFuture<Optional<Tiering.Loaded>> load(TierPointer load, long offset, Tiering.Tail tail) {
         CompletableFuture<Optional<Tiering.Loaded>> result = new CompletableFuture<>();
         lanes.execute(Lane.LOAD, () -> {
             try {
                 if (!result.isDone()) {
-                    result.complete(new Loader(binding.forReads(Priority.OPERATOR)).load(load, offset, lastEpoch));
+                    result.complete(new Loader(binding.forReads(Priority.OPERATOR)).load(load, offset, tail));
                 }
             } catch (IOException | RuntimeException | OutOfMemoryError failure) {
                 result.completeExceptionally(new IOException(Reasons.of(failure), failure));

@@ -90,8 +90,8 @@ public final class Tiers implements Tiering, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Optional<Loaded>> load(TierPointer load, long offset, int lastEpoch) {
-        return started().load(load, offset, lastEpoch);
+    public CompletableFuture<Optional<Loaded>> load(TierPointer load, long offset, Tail tail) {
+        return started().load(load, offset, tail);
     }
 
     @Override

@@ -170,7 +170,7 @@ final class Rebuilding extends OnlineReplica {
                 .load(
                         load,
                         log.view().logEndOffset(),
-                        continued ? -1 : log.tiered().epochBelow(load.end()));
+                        continued ? Tiering.Tail.NONE : log.tiered().tailBelow(load.end()));
         request = asked;
         var _ = asked.whenComplete((answer, failure) -> replica.host().tell(new LoadAnswered(asked, failure)));
     }

@@ -15,6 +15,7 @@ import io.ottla.storage.ReadResult;
 import io.ottla.storage.RemoteLog;
 import io.ottla.storage.TieredRange;
 import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.batch.BatchIdentity;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -162,23 +163,30 @@ final class TieredLog {
         LogView view = log.view();
         long from =
                 Math.max(view.logStartOffset(), view.endOffsetForEpoch(epoch).endOffset());
-        if (!(view.read(from, MOST_MARKER_BYTES, view.logEndOffset(), true) instanceof ReadResult.Read read)) {
-            return false;
-        }
-        ByteBuffer bytes = ByteBuffer.allocate(read.slice().length());
-        try {
-            read.slice().copyTo(bytes);
-        } finally {
-            read.slice().release();
-        }
         long markersTo = from;
-        for (RecordBatch batch : MemoryRecords.readableRecords(bytes.flip()).batches()) {
+        for (RecordBatch batch :
+                MemoryRecords.readableRecords(read(from, MOST_MARKER_BYTES)).batches()) {
             markersTo = batch.isControlBatch() && batch.baseOffset() == markersTo ? batch.nextOffset() : markersTo;
         }
         if (markersTo == view.logEndOffset()) {
             log.discardFrom(from);
         }
         return markersTo == view.logEndOffset();
+    }
+
+    /** The log's batches from this offset on, at least one. Empty if the log does not have it. */
+    private ByteBuffer read(long from, int maxBytes) {
+        LogView view = log.view();
+        if (!(view.read(from, maxBytes, view.logEndOffset(), true) instanceof ReadResult.Read read)) {
+            return ByteBuffer.allocate(0);
+        }
+        try {
+            ByteBuffer bytes = ByteBuffer.allocate(read.slice().length());
+            read.slice().copyTo(bytes);
+            return bytes.flip();
+        } finally {
+            read.slice().release();
+        }
     }
 
     /**
@@ -204,8 +212,16 @@ final class TieredLog {
         }
     }
 
+    /** What the backup compares with its own records. */
+    Tiering.Tail tailBelow(long offset) {
+        long last = Math.min(offset, log.view().logEndOffset()) - 1;
+        return last < log.view().logStartOffset()
+                ? Tiering.Tail.NONE
+                : new Tiering.Tail(epochBelow(offset), BatchIdentity.from(last, read(last, 1)));
+    }
+
     /** The leader epoch of the log's last record below this offset; -1 without one. */
-    int epochBelow(long offset) {
+    private int epochBelow(long offset) {
         long last = Math.min(offset, log.view().logEndOffset()) - 1;
         return last < log.view().logStartOffset()
                 ? -1

@@ -5,6 +5,7 @@ import io.ottla.storage.Arrivals;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
 import io.ottla.storage.RemoteLog;
+import io.ottla.storage.batch.BatchIdentity;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -61,12 +62,20 @@ public interface Tiering {
     record Loaded(ByteBuffer batches, List<AbortedTransaction> aborted, Arrivals arrivals) {}
 
     /**
+     * How a log ends below a load's end.
+     *
+     * @param epoch of its last record; -1 without one
+     */
+    record Tail(int epoch, Optional<BatchIdentity> batch) {
+        /** Every backup continues it. */
+        public static final Tail NONE = new Tail(-1, Optional.empty());
+    }
+
+    /**
      * Reads the next batches of a load, from the one with this offset on. At the load's end there are none, and the last ones' transactions.
      * The result is empty if the log has other records than the backup.
-     *
-     * @param lastEpoch of the log's record before this offset, or before the load's end; -1 if it need not be compared
      */
-    default CompletableFuture<Optional<Loaded>> load(TierPointer load, long offset, int lastEpoch) {
+    default CompletableFuture<Optional<Loaded>> load(TierPointer load, long offset, Tail tail) {
         return CompletableFuture.failedFuture(new IllegalStateException("this node has no store"));
     }
 

@@ -3,13 +3,17 @@ package io.ottla.tier.read;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TierTotals;
+import io.ottla.storage.batch.BatchIdentity;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Manifest;
 import io.ottla.tier.format.PageName;
 import io.ottla.tier.format.Span;
 import io.ottla.tier.format.Stamp;
+import io.ottla.tier.format.Summary;
 import io.ottla.tier.store.StoreException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +74,25 @@ public final class Catalog {
         return first(span -> span.nextOffset() > offset)
                 .orElseThrow(() -> new StoreException(
                         StoreException.Kind.DAMAGED, "the manifest " + name.key() + " lacks offset " + offset));
+    }
+
+    /** The batch of an offset below the manifest's end. In a gap, it is the next batch of the same entry. */
+    public Optional<BatchIdentity> batchFrom(long offset) throws IOException {
+        Entry entry = entryOf(offset);
+        Summary summary = indexes.summary(entry);
+        int index = summary.chunkOf(offset);
+        ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+        if (index < summary.chunks().size()) {
+            Chunks.of(entry, summary, index, 0, Long.MAX_VALUE).load(indexes, chunk);
+        }
+        return BatchIdentity.from(offset, ByteBuffer.wrap(chunk.toByteArray()));
+    }
+
+    /** Whether the manifest has other records at this offset than that batch. */
+    public boolean contradicts(BatchIdentity batch, long offset) throws IOException {
+        return offset >= manifest.start()
+                && offset < manifest.end()
+                && batchFrom(offset).filter(batch::contradicts).isPresent();
     }
 
     /** The pointer that commits this manifest. */

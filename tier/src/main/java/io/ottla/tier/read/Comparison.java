@@ -2,20 +2,14 @@ package io.ottla.tier.read;
 
 import io.ottla.storage.LogView;
 import io.ottla.storage.ReadResult;
-import io.ottla.tier.format.Entry;
-import io.ottla.tier.format.Summary;
-import java.io.ByteArrayOutputStream;
+import io.ottla.storage.batch.BatchIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** Compares a local log with a manifest's records. Two logs that have differed once stay different, so it bisects. Waits for disk and store. */
-public record Comparison(Indexes indexes, Catalog catalog, LogView log) {
-    /** Tells a batch from any other. */
-    private record Identity(long baseOffset, int leaderEpoch, long checksum) {}
+public record Comparison(Catalog catalog, LogView log) {
 
     /** The first offset at which both have a record, and not the same. */
     public OptionalLong firstDifference() throws IOException {
@@ -37,18 +31,9 @@ public record Comparison(Indexes indexes, Catalog catalog, LogView log) {
 
     /** A mirror's offsets may have gaps, in which one side has no batch to show. */
     private boolean isSameAt(long offset) throws IOException {
-        Optional<Identity> own = find(local(offset), offset);
-        Optional<Identity> stored = find(stored(offset), offset);
+        Optional<BatchIdentity> own = BatchIdentity.from(offset, local(offset));
+        Optional<BatchIdentity> stored = catalog.batchFrom(offset);
         return own.isEmpty() || stored.isEmpty() || own.equals(stored);
-    }
-
-    private static Optional<Identity> find(ByteBuffer batches, long offset) {
-        for (RecordBatch batch : MemoryRecords.readableRecords(batches).batches()) {
-            if (batch.lastOffset() >= offset) {
-                return Optional.of(new Identity(batch.baseOffset(), batch.partitionLeaderEpoch(), batch.checksum()));
-            }
-        }
-        return Optional.empty();
     }
 
     private ByteBuffer local(long offset) throws IOException {
@@ -62,16 +47,5 @@ public record Comparison(Indexes indexes, Catalog catalog, LogView log) {
         } finally {
             read.slice().release();
         }
-    }
-
-    private ByteBuffer stored(long offset) throws IOException {
-        Entry entry = catalog.entryOf(offset);
-        Summary summary = indexes.summary(entry);
-        int index = summary.chunkOf(offset);
-        ByteArrayOutputStream chunk = new ByteArrayOutputStream();
-        if (index < summary.chunks().size()) {
-            Chunks.of(entry, summary, index, 0, Long.MAX_VALUE).load(indexes, chunk);
-        }
-        return ByteBuffer.wrap(chunk.toByteArray());
     }
 }

@@ -27,10 +27,14 @@ public record Loader(Indexes indexes, SideBySide reads) {
     }
 
     /** See {@link Tiering#load}. */
-    public Optional<Tiering.Loaded> load(TierPointer load, long offset, int lastEpoch) throws IOException {
-        int stored =
-                indexes.catalog(load.manifest().orElseThrow()).manifest().epochOf(Math.min(offset, load.end()) - 1);
-        boolean continues = lastEpoch < 0 || stored < 0 || lastEpoch == stored || lastEpoch == load.lastEpoch();
+    public Optional<Tiering.Loaded> load(TierPointer load, long offset, Tiering.Tail tail) throws IOException {
+        Catalog catalog = indexes.catalog(load.manifest().orElseThrow());
+        long last = Math.min(offset, load.end()) - 1;
+        int stored = catalog.manifest().epochOf(last);
+        boolean continues =
+                (tail.epoch() < 0 || stored < 0 || tail.epoch() == stored || tail.epoch() == load.lastEpoch())
+                        && (tail.batch().isEmpty()
+                                || !catalog.contradicts(tail.batch().get(), last));
         return continues ? Optional.of(load(load, offset)) : Optional.empty();
     }
 

@@ -5,12 +5,15 @@ import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
+import io.ottla.storage.batch.BatchIdentity;
 import io.ottla.storage.epoch.EpochStart;
 import io.ottla.tier.format.Manifest;
 import io.ottla.tier.read.BackupRecords;
+import io.ottla.tier.read.Catalog;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.read.Loader;
 import io.ottla.tier.state.CopyRules;
+import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +68,11 @@ public record KeptCopy(List<KeptCopy.Gap> gaps, boolean nowEncrypted) {
                             name.isPresent()
                                     ? Optional.of(indexes.catalog(name.get()).manifest())
                                     : Optional.empty());
-            if (gap == Gap.OTHER_RECORDS
+            if ((gap == Gap.NONE || gap == Gap.LATER_RECORDS)
+                    && name.isPresent()
+                    && contradicts(indexes, indexes.catalog(name.get()), one.pointer())) {
+                gap = Gap.OTHER_RECORDS;
+            } else if (gap == Gap.OTHER_RECORDS
                     && hasOnlyMarkersAfter(
                             indexes, image.tiers().topic(present.get().id()).pointer(one.partition()), one.pointer())) {
                 gap = Gap.LATER_RECORDS;
@@ -74,6 +81,22 @@ public record KeptCopy(List<KeptCopy.Gap> gaps, boolean nowEncrypted) {
         }
         return new KeptCopy(
                 gaps, kept.keyIds().isEmpty() && !present.get().keyId().isEmpty());
+    }
+
+    /** Compares the last batch that both copies have. Only the epochs tell about a batch that cannot be read. */
+    private static boolean contradicts(Indexes indexes, Catalog present, TierPointer former) throws IOException {
+        long last = Math.min(present.manifest().end(), former.end()) - 1;
+        if (last < Math.max(present.manifest().start(), former.start())) {
+            return false;
+        }
+        try {
+            Optional<BatchIdentity> batch =
+                    indexes.catalog(former.manifest().orElseThrow()).batchFrom(last);
+            return batch.isPresent() && present.contradicts(batch.get(), last);
+        } catch (StoreException failure) {
+            failure.rethrowUnlessOfObject();
+            return false;
+        }
     }
 
     /** Whether a shorter present copy has only transaction markers after the former copy's last epoch. A load truncates such a tail. */

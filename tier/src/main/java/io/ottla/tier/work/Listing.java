@@ -71,7 +71,7 @@ record Listing(StoreHistory history, Optional<Listing.Ahead> compared) {
         TierPointer adopted = pointer.adopted(catalog.pointer());
         Adoption adoption = Adoption.NONE.moved(pointer, adopted, log);
         if (adoption.unverified()) {
-            adoption = adoption.compared(new Comparison(indexes, catalog, log).firstDifference());
+            adoption = adoption.compared(new Comparison(catalog, log).firstDifference());
         }
         // Records may come in until the leader hears of this.
         boolean isShort = log.logEndOffset() < adopted.next();

@@ -3,6 +3,8 @@ package io.ottla.tier.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.partition.Tiering;
+import io.ottla.storage.batch.BatchIdentity;
 import io.ottla.storage.epoch.EpochStart;
 import io.ottla.storage.segment.BatchRange;
 import io.ottla.tier.format.Entry;
@@ -104,14 +106,28 @@ class LoaderTest {
     void aLogWithOtherRecordsIsNotContinued() throws IOException {
         TierPointer copy = stored();
 
-        assertThat(loader.load(copy, 100, 3)).isPresent();
-        assertThat(loader.load(copy, 150, 5)).isPresent();
-        assertThat(loader.load(copy, 150, 3))
+        assertThat(loader.load(copy, 100, tail(3, 99, 0))).isPresent();
+        assertThat(loader.load(copy, 150, tail(5, 149, 0))).isPresent();
+        assertThat(loader.load(copy, 150, tail(3, 149, 0)))
                 .as("a deposed leader's last records")
                 .isEmpty();
-        assertThat(loader.load(copy, 150, 9)).as("written since").isEmpty();
-        assertThat(loader.load(copy, ENTRIES + 50, 3))
+        assertThat(loader.load(copy, 150, tail(9, 149, 0))).as("written since").isEmpty();
+        assertThat(loader.load(copy, 150, tail(5, 149, 1)))
+                .as("written since, in an epoch that was given out twice")
+                .isEmpty();
+        assertThat(loader.load(copy, ENTRIES + 50, tail(3, ENTRIES - 1, 0)))
                 .as("longer than the copy")
                 .isEmpty();
+    }
+
+    /** With a first byte of 0, the batch is the stored one. */
+    private Tiering.Tail tail(int epoch, long offset, int firstByte) {
+        while (together.getCount() > 0) {
+            together.countDown();
+        }
+        byte[] value = new byte[100];
+        value[0] = (byte) firstByte;
+        MemoryRecords batch = MemoryRecords.withRecords(offset, Compression.NONE, new SimpleRecord(offset, value));
+        return new Tiering.Tail(epoch, BatchIdentity.from(offset, batch.buffer()));
     }
 }

@@ -139,13 +139,12 @@ final class ReplicaLinks implements SimulatedFeed.Link, Brokers, Tiering {
 
     @Override
     public CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log) {
-        return ask(indexes ->
-                new Comparison(indexes, indexes.catalog(pointer.manifest().orElseThrow()), log).firstDifference());
+        return ask(indexes -> new Comparison(indexes.catalog(pointer.manifest().orElseThrow()), log).firstDifference());
     }
 
     @Override
-    public CompletableFuture<Optional<Loaded>> load(TierPointer load, long offset, int lastEpoch) {
-        return ask(indexes -> new Loader(indexes, SideBySide.ONE_BY_ONE).load(load, offset, lastEpoch));
+    public CompletableFuture<Optional<Loaded>> load(TierPointer load, long offset, Tail tail) {
+        return ask(indexes -> new Loader(indexes, SideBySide.ONE_BY_ONE).load(load, offset, tail));
     }
 
     /** Lets the store's answers arrive that are on their way. Returns whether there were any. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,8 +69,11 @@ class OlderFoldersTest {
             TierBackupTest.copy(data, copy.resolve("" + folders.indexOf(data)));
         }
         site.cluster().startAll();
+        Instant started = Instant.now();
         return () -> {
             stopAll(site);
+            // A start skips one leader epoch for each second, and these nodes may have run for less.
+            await().until(() -> Instant.now().isAfter(started.plusSeconds(2)));
             for (Path data : folders) {
                 Files.move(data, Files.createTempDirectory(folder, "lost").resolve("data"));
                 TierBackupTest.copy(copy.resolve("" + folders.indexOf(data)), data);
@@ -374,16 +378,6 @@ class OlderFoldersTest {
         }
     }
 
-    private static int leaderEpoch(BackupSite site) throws Exception {
-        TopicPartition orders = new TopicPartition("orders", 0);
-        return site.admin()
-                .listOffsets(Map.of(orders, OffsetSpec.latest()))
-                .partitionResult(orders)
-                .get()
-                .leaderEpoch()
-                .orElseThrow();
-    }
-
     private long marks() {
         return TieredTopic.files(store(), "").stream()
                 .filter(file -> file.toString().contains("/retired/DELETED"))
@@ -440,12 +434,11 @@ class OlderFoldersTest {
             site.send("orders", 200);
             site.tier(0, "flush");
             List<String> former = site.read("orders");
-            int forgotten = leaderEpoch(site);
+
             putBack.execute();
             new ShownWarnings(site.cluster(), 1)
                     .awaitRaised("tiered_storage", "topic orders", "has records that the topic lacks");
-            // Only its epoch tells a later record from one of the copy.
-            await().atMost(PATIENCE).until(() -> leaderEpoch(site) > forgotten);
+
             site.set("ottla.backup.interval.ms", "3600000");
             site.cluster().send("orders", "written", "since");
             List<String> own = site.read("orders");
