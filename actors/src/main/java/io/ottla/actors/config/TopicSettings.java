@@ -109,6 +109,18 @@ public final class TopicSettings {
                 || BrokerSynonyms.of("log.retention.ms").stream().anyMatch(broker::isSet);
     }
 
+    /** Whether the topic names the retention that it would have anyway. A restore and a link set it even if nobody has chosen one. */
+    public static boolean namesDefaultRetention(Map<String, String> overrides) {
+        return DefaultRetention.TEXT.equals(overrides.get("retention.ms"));
+    }
+
+    private static final class DefaultRetention {
+        static final String TEXT =
+                String.valueOf(toLogConfig(Map.of(), BrokerSettings.defaults()).retentionMs());
+
+        private DefaultRetention() {}
+    }
+
     /** Whether a replica that misses records may become leader when no other is left. */
     public static boolean uncleanLeaderElection(Map<String, String> overrides, BrokerSettings broker) {
         return values(overrides, broker).getBoolean("unclean.leader.election.enable");

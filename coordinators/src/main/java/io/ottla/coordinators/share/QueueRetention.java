@@ -1,6 +1,5 @@
 package io.ottla.coordinators.share;
 
-import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
@@ -39,14 +38,14 @@ public final class QueueRetention implements UnfinishedJobs, WarningSource {
     /** The coordinators of a cluster that starts get this long to answer, which is three checks by default. */
     private static final Duration QUIET = Duration.ofMinutes(15);
 
-    private static final String DEFAULT_RETENTION = String.valueOf(
-            TopicSettings.toLogConfig(Map.of(), BrokerSettings.defaults()).retentionMs());
-
     private final OutboundContext node;
     private final PartitionRegistry replicas;
     private final ShareStates states;
     private final long startedMs = Uptime.ms();
-    private volatile Optional<OldestJobs> known = Optional.empty();
+    private volatile Optional<Known> known = Optional.empty();
+
+    /** The coordinators' answers, and the metadata from before they were asked. */
+    private record Known(OldestJobs oldest, MetadataImage image) {}
 
     public QueueRetention(CoordinationContext context, ShareStates states) {
         this.node = context.node();
@@ -76,7 +75,7 @@ public final class QueueRetention implements UnfinishedJobs, WarningSource {
 
     private void note(List<Optional<List<QueueStart>>> answers, MetadataImage image) {
         if (answers.stream().allMatch(Optional::isPresent)) {
-            known = Optional.of(OldestJobs.of(
+            OldestJobs oldest = OldestJobs.of(
                     answers.stream()
                             .flatMap(Optional::stream)
                             .flatMap(List::stream)
@@ -84,27 +83,37 @@ public final class QueueRetention implements UnfinishedJobs, WarningSource {
                     topic -> image.topics()
                             .topic(topic)
                             .map(found -> found.partitions().size())
-                            .orElse(0)));
+                            .orElse(0));
+            known = Optional.of(new Known(oldest, image));
         }
     }
 
     @Override
     public long keptFrom(TopicIdPartition partition) {
         MetadataImage image = node.metadata().image();
-        if (image.topics().topic(ShareStateTopic.NAME).isEmpty()
-                || TopicSettings.isRetentionSet(
-                        chosenSettings(image, partition), node.settings().get())) {
+        if (!isProtected(image, partition)) {
             return Long.MAX_VALUE;
         }
-        return known.map(oldest ->
-                        oldest.in(partition).map(OldestJobs.Job::offset).orElse(Long.MAX_VALUE))
+        // A restore gives a topic the default retention right after its queues' offsets. An earlier answer lacks those.
+        return known.filter(answers -> !isCopy(image, partition.topicId()) || isProtected(answers.image(), partition))
+                .map(answers -> answers.oldest()
+                        .in(partition)
+                        .map(OldestJobs.Job::offset)
+                        .orElse(Long.MAX_VALUE))
                 .orElse(0L);
     }
 
-    /** A restore and a link set a topic's retention even if nobody has chosen one. In their topics, the default value is no choice. */
+    private boolean isProtected(MetadataImage image, TopicIdPartition partition) {
+        return image.topics().topic(ShareStateTopic.NAME).isPresent()
+                && image.topics().topic(partition.topicId()).isPresent()
+                && !TopicSettings.isRetentionSet(
+                        chosenSettings(image, partition), node.settings().get());
+    }
+
+    /** In the topics of a restore or a link, the default value is no choice. */
     private static Map<String, String> chosenSettings(MetadataImage image, TopicIdPartition partition) {
         Map<String, String> settings = image.config(ConfigResource.topic(partition.topic()));
-        return DEFAULT_RETENTION.equals(settings.get("retention.ms")) && isCopy(image, partition.topicId())
+        return TopicSettings.namesDefaultRetention(settings) && isCopy(image, partition.topicId())
                 ? Map.of()
                 : settings;
     }
@@ -132,7 +141,7 @@ public final class QueueRetention implements UnfinishedJobs, WarningSource {
     }
 
     private Optional<String> reason(TopicIdPartition partition, long nowMs) {
-        Optional<OldestJobs> oldest = known;
+        Optional<OldestJobs> oldest = known.map(Known::oldest);
         if (oldest.isEmpty()) {
             return Optional.of(
                             "expired records stay, because the leaders of " + ShareStateTopic.NAME

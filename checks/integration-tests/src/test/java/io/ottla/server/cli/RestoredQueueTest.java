@@ -37,7 +37,7 @@ class RestoredQueueTest {
     @Test
     void lettersKeepTheirStateAndJobsOutlastTheDefaultRetention() throws Exception {
         String restore;
-        try (BackupSite lost = BackupSite.of(BackupSite.nodes(store))) {
+        try (BackupSite lost = BackupSite.of(BackupSite.nodes(store).set("log.initial.task.delay.ms", "3600000"))) {
             restore = lost.restore();
             lost.create("mails", 2, Map.of());
             try (Producer<String, String> producer = lost.producer(Map.of())) {
@@ -57,14 +57,15 @@ class RestoredQueueTest {
             lost.deleteBefore("mails", 100);
             lost.create("backlog", 1, Map.of(RETENTION_BY, "timestamp"));
             lost.create("limited", 1, Map.of(RETENTION_BY, "timestamp", "retention.ms", "86400000"));
+            sendOld(lost, "backlog");
             startAt(lost, "backlog", 0);
             startAt(lost, "limited", 0);
             lost.tier(0, "flush");
         }
         try (BackupSite fresh = BackupSite.of(BackupSite.nodes(store)
                 .set("log.initial.task.delay.ms", "0")
-                .set("log.retention.check.interval.ms", "100"))) {
-            fresh.tier(0, restore);
+                .set("log.retention.check.interval.ms", "20"))) {
+            assertThat(fresh.tier(0, restore)).contains("topic backlog: its queues have their offsets");
 
             assertThat(redrive(fresh, "")).contains("Would redrive 12001 of 12,001 open");
             CompletableFuture<String> operator =
@@ -78,7 +79,6 @@ class RestoredQueueTest {
                     .doesNotContain("sent", "dismissed");
             assertThat(redrive(fresh, "")).contains("no open dead letters");
 
-            sendOld(fresh, "backlog");
             // The second expiry proves that a whole check has passed since.
             for (long end = 1; end <= 2; end++) {
                 sendOld(fresh, "limited");

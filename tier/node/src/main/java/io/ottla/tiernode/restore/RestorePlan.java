@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -28,6 +29,7 @@ final class RestorePlan {
     private final Map<TopicIdPartition, Survey.Range> ranges;
     private final Map<TopicPartition, Long> loads = new HashMap<>();
     private final List<Survey.Topic> placements = new ArrayList<>();
+    private final RetentionHolds holds;
     private final boolean failed;
 
     /**
@@ -38,6 +40,7 @@ final class RestorePlan {
         this.survey = survey;
         this.awaitLoads = awaitLoads;
         this.ranges = new HashMap<>(survey.ranges());
+        this.holds = new RetentionHolds(survey);
         survey.state().ifPresent(state -> new StatePlan(survey.here(), state, records).settings());
         PartitionPlan partitions = new PartitionPlan(survey.here(), survey.wish(), records);
         survey.tiered().forEach(partitions::adopt);
@@ -64,7 +67,7 @@ final class RestorePlan {
 
     private void create(Survey.Topic topic, Plan plan) {
         FoundTopic found = topic.found();
-        boolean comes = new TopicPlan(survey.here(), survey.wish(), plan).create(topic);
+        boolean comes = new TopicPlan(survey.here(), survey.wish(), plan).create(holds.holding(topic));
         if (comes) {
             List<TierPointer> created =
                     topic.create().apply(found.restore(false)).pointers();
@@ -130,7 +133,10 @@ final class RestorePlan {
         } else {
             schemas.ifPresent(SchemaPlan::skipIds);
         }
+        Set<String> restored =
+                ranges.keySet().stream().map(TopicIdPartition::topic).collect(Collectors.toSet());
         if (waits) {
+            holds.keep(restored, plan);
             plan.skip(
                     "state",
                     "",
@@ -178,6 +184,11 @@ final class RestorePlan {
                 && (records.has(JobReport.Outcome.RESTORED)
                         || !survey.groups().all().isEmpty())) {
             groups.forward(!incomplete);
+        }
+        if (survey.groups().onlyForward() && (incomplete || !survey.groups().exact())) {
+            holds.keep(restored, plan);
+        } else {
+            holds.release(restored, plan);
         }
         return plan;
     }

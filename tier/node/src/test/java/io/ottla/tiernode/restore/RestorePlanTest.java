@@ -237,6 +237,26 @@ class RestorePlanTest {
     }
 
     @Test
+    void theDefaultRetentionOfAQueuesTopicWaitsForItsOffsets() {
+        found(copy("orders", ORDERS, 0, 100, "").as("orders", Map.of("retention.ms", "604800000")), 100);
+        found(copy("half", new Uuid(1, 2), 0, 60, ""), 100);
+        var offset = new StatePart.Offset("orders", Optional.of(ORDERS), 0, 50, "");
+        groups.add(new Survey.Group(
+                new StatePart.Group("workers", true, List.of(offset), Map.of()), Map.of(FIRST, offset), Map.of()));
+
+        assertThat(plan(ALL)).contains("topic orders: nothing expires in it until");
+        assertThat(actions(TierChange.Restore.class).getFirst().topic().configs())
+                .containsEntry("retention.ms", RetentionHolds.HELD);
+        assertThat(actions(RetentionHolds.Release.class)).isEmpty();
+
+        plan(WITH_LOSS);
+        assertThat(actions(Record.class))
+                .filteredOn(action -> action instanceof GroupPlan.Commit || action instanceof RetentionHolds.Release)
+                .hasSize(2)
+                .endsWith(new RetentionHolds.Release("orders", "604800000"));
+    }
+
+    @Test
     void aTopicThatTheClusterRefusesGetsNoOffsets() {
         found(copy("orders", ORDERS, 0, 100, ""), 100);
         group("readers", 50, Optional.of(50L), Map.of());
