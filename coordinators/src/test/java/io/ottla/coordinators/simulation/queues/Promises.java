@@ -6,6 +6,7 @@ import io.ottla.coordinators.share.state.StoredState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -22,6 +23,7 @@ final class Promises {
     private final Map<Long, Lease> leases = new HashMap<>();
     private final Set<Long> givenUp = new HashSet<>();
     private long checkedUpTo;
+    private Optional<String> broken = Optional.empty();
 
     private record Lease(long number, long untilMs, int epoch) {}
 
@@ -131,7 +133,15 @@ final class Promises {
 
     void check(boolean holds, String violation) {
         if (!holds && !world.isExcused()) {
-            throw new AssertionError(violation);
+            broken = broken.or(() -> Optional.of(violation));
+            requireKept();
         }
+    }
+
+    /** Throws the first violation again. A future swallows what its callback throws. */
+    void requireKept() {
+        broken.ifPresent(violation -> {
+            throw new AssertionError(violation);
+        });
     }
 }

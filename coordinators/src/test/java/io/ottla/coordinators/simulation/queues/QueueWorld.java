@@ -108,6 +108,7 @@ final class QueueWorld implements Workload {
         if (begun.isEmpty()) {
             return;
         }
+        promises.requireKept();
         if (!peace && cluster().random().nextInt(3) == 0) {
             cluster().leadership(node, RECORDS).ifPresent(log -> log.append(produced++, error -> {}));
         }
@@ -161,6 +162,7 @@ final class QueueWorld implements Workload {
 
     @Override
     public void check() {
+        promises.requireKept();
         if (!isExcused()) {
             finished = leader(cluster().leaderOf(RECORDS))
                     .orElseThrow()

@@ -1,7 +1,7 @@
 package io.ottla.coordinators.simulation.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ottla.actors.simulation.Seeds;
 import io.ottla.actors.simulation.cluster.ClusterSimulator;
@@ -39,8 +39,13 @@ class QueuesOnClusterSimulation {
             case REMEMBER_LETTERS -> "Q7";
             case READ_KEYS -> "G7";
         };
-        assertThatThrownBy(() -> LongStream.range(0, SEEDS_TO_NOTICE).forEach(seed -> run(seed, Set.of(rule))))
-                .hasMessageContaining(invariant);
+        // A broken rule may break others first in some seeds.
+        assertThat(LongStream.range(0, SEEDS_TO_NOTICE)
+                        .mapToObj(seed -> catchThrowable(() -> run(seed, Set.of(rule))))
+                        .anyMatch(failure -> failure != null
+                                && String.valueOf(failure.getMessage()).contains(invariant + ":")))
+                .as("a seed breaks " + invariant)
+                .isTrue();
     }
 
     private static long run(long seed, Set<QueueRule> broken) {
