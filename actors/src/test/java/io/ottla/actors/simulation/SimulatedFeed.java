@@ -27,6 +27,10 @@ public final class SimulatedFeed implements LeaderFeed {
     /** Only the request of this number is answered. */
     private long request;
 
+    /** The newest request that has told the leader of the follower. A connection delivers none of its requests after a later one. */
+    private long heard;
+
+    private long heardInSession;
     private int answersInMailbox;
     private boolean recordsInMailbox;
     private boolean closed;
@@ -137,7 +141,12 @@ public final class SimulatedFeed implements LeaderFeed {
                 replica.tell(new Partition.StopLeading(leaderEpoch - 1));
             } else if (view.leaderEpoch() == leaderEpoch) {
                 Partition.FromLeader answer = read(view.log(), link.heard(from));
-                if (named && answer.error() == Errors.NONE && answer.diverging() == null) {
+                boolean overtaken = number < heard && inSession == heardInSession;
+                if (named && !overtaken && answer.error() == Errors.NONE && answer.diverging() == null) {
+                    if (number > heard) {
+                        heard = number;
+                        heardInSession = inSession;
+                    }
                     replica.tell(fetched(from, brokerEpoch, inSession, view.log()));
                 }
                 link.toFollower(leader, () -> take(answer, from, number));
