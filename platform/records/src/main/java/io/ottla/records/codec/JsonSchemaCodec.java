@@ -88,7 +88,9 @@ final class JsonSchemaCodec {
         }
         if (!errors.isEmpty()) {
             throw new UnfitData("The data does not fit the JSON schema: "
-                    + errors.stream().map(Error::toString).collect(Collectors.joining("; ")));
+                    + errors.stream()
+                            .map(error -> error.toString().replaceFirst("^: ", ""))
+                            .collect(Collectors.joining("; ")));
         }
         return bytes;
     }
