@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -131,7 +132,9 @@ class TieredReplicasTest {
 
         assign(topic, 3);
         topic.set("remote.log.copy.disable=false");
-        topic.flushToStore().set("retention.ms=604800000", "retention.bytes=" + (3 << 20));
+        // A node that has not heard of that change refuses the next one.
+        await().atMost(PATIENCE).ignoreException(ExecutionException.class).untilAsserted(topic::flushToStore);
+        topic.set("retention.ms=604800000", "retention.bytes=" + (3 << 20));
 
         await().atMost(PATIENCE).until(() -> topic.offset(OffsetSpec.earliest()) > 0);
         assertThat(topic.readFrom(4_000)).as("only what is too much has gone").isEqualTo(numbers(4_000, 6_000));
