@@ -16,17 +16,27 @@ public final class Io {
     public static void writeFully(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
         long at = position;
         while (bytes.hasRemaining()) {
-            at += channel.write(bytes, at);
+            int written = channel.write(front(bytes), at);
+            bytes.position(bytes.position() + written);
+            at += written;
         }
+    }
+
+    /** The JDK copies a heap buffer into native memory of the same size, which it keeps for the thread. So large ones go in parts. */
+    private static ByteBuffer front(ByteBuffer bytes) {
+        return bytes.slice(
+                bytes.position(), bytes.isDirect() ? bytes.remaining() : Math.min(bytes.remaining(), 1 << 20));
     }
 
     /** Reads until the buffer is full or the file ends. Returns the bytes read. */
     public static int readUpTo(FileChannel channel, ByteBuffer into, long position) throws IOException {
         int start = into.position();
         while (into.hasRemaining()) {
-            if (read(channel, into, position + into.position() - start) < 0) {
+            int count = read(channel, front(into), position + into.position() - start);
+            if (count < 0) {
                 break;
             }
+            into.position(into.position() + count);
         }
         return into.position() - start;
     }
