@@ -212,6 +212,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: 'Tiered storage fails on {{ $labels.instance }}; ottla cluster health says why'}
+      - alert: OttlaStoreBypassed
+        expr: avg_over_time(ottla_warnings{job="ottla",kind="store_replication"}[10m]) > 0.5
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: '{{ $labels.instance }} replicates directly instead of through the store; ottla cluster health says why'}
       - alert: OttlaTierLag
         expr: ottla_tier_lag_seconds{job="ottla"} > 1800
         for: 5m

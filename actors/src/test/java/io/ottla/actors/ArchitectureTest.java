@@ -103,7 +103,8 @@ public class ArchitectureTest {
                     "metadata",
                     "mirror",
                     "partition",
-                    "producer"))
+                    "producer",
+                    "relay"))
             .layer("journal and membership")
             .definedBy(packages("journal", "membership"))
             .layer("messages and time")

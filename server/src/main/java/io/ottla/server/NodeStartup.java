@@ -280,7 +280,7 @@ final class NodeStartup {
                 settings.broker(),
                 node.disks().disks(),
                 node.membership(),
-                context -> TcpOutbound.create(context, node.port().sockets()),
+                context -> TcpOutbound.create(context, node.port().sockets(), tiers::relay),
                 context -> TcpOutbound.coordinators(context, node.port().sockets()),
                 context -> tiers.create(context, options.dataDir()),
                 Clock.systemUTC());

@@ -23,6 +23,7 @@ final class Lanes implements AutoCloseable {
     private static final long STOP_MS = 2_000;
     private static final int ADMIN_THREADS = 2;
     private static final int AHEAD_PER_READER = 3;
+    private static final int RELAY_THREADS = 32;
 
     private final Supplier<BrokerSettings> settings;
     private final Map<Lane, ThreadPoolExecutor> pools = new EnumMap<>(Lane.class);
@@ -51,6 +52,7 @@ final class Lanes implements AutoCloseable {
             case READ, LOAD -> settings.get().getInt("remote.log.reader.threads");
             case READ_AHEAD -> AHEAD_PER_READER * threads(Lane.READ);
             case REBUILD -> settings.get().getInt("remote.log.manager.follower.thread.pool.size");
+            case RELAY -> RELAY_THREADS;
             case ADMIN -> ADMIN_THREADS;
         };
     }

@@ -13,6 +13,7 @@ import io.ottla.storage.LogView;
 import io.ottla.storage.disk.Disk;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sizes;
+import io.ottla.tier.format.Keyring;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.read.CacheFolder;
 import io.ottla.tier.read.Comparison;
@@ -42,6 +43,7 @@ final class TierNode implements AutoCloseable {
     final NodeHost host;
     final Lanes lanes;
     final StoreGate gate;
+    final Keyring keyring;
     final StoreBinding binding;
     final TierReader reader;
     final TierWorker worker;
@@ -49,9 +51,10 @@ final class TierNode implements AutoCloseable {
     final LongAdder failedRebuilds = new LongAdder();
     private final CacheFolder folder;
 
-    TierNode(CoordinationContext node, StoreGate.Opener opener, Path dataDir) {
+    TierNode(CoordinationContext node, StoreGate.Opener opener, Path dataDir, Lanes lanes) {
         Supplier<BrokerSettings> settings = node.node().settings();
-        lanes = new Lanes(settings);
+        this.lanes = lanes;
+        keyring = BackupSettings.of(settings.get()).keys();
         host = new NodeHost(node, lanes);
         gate = new StoreGate(
                 opener,
@@ -65,7 +68,7 @@ final class TierNode implements AutoCloseable {
                 new Keys(node.node().clusterId()),
                 node.node().metadata()::image,
                 indexes,
-                BackupSettings.of(settings.get()).keys());
+                keyring);
         folder = new CacheFolder(
                 Disk.real(),
                 settings.get()

@@ -4,9 +4,11 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.actors.partition.Tiering;
+import io.ottla.actors.relay.Relay;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
 import io.ottla.storage.RemoteLog;
+import io.ottla.tier.format.Keys;
 import io.ottla.tier.work.BackupSettings;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -21,6 +23,9 @@ public final class Tiers implements Tiering, AutoCloseable {
     private final CoordinationContext node;
     private final Path dataDir;
     private final StoreUrl.S3 s3;
+    private final Lanes lanes;
+    private final NodeRelay relayHost;
+    private final Relay relay;
     private volatile @Nullable TierNode running;
     private boolean closed;
 
@@ -29,6 +34,12 @@ public final class Tiers implements Tiering, AutoCloseable {
         this.node = node;
         this.dataDir = dataDir;
         this.s3 = s3;
+        this.lanes = new Lanes(node.node().settings());
+        RelayFolder folder = new RelayFolder(
+                () -> Optional.ofNullable(running), new Keys(node.node().clusterId()));
+        this.relayHost = new NodeRelay(node.node(), folder, lanes);
+        this.relay = relayHost.create();
+        node.partitions().setRelay(relay);
     }
 
     /**
@@ -65,8 +76,9 @@ public final class Tiers implements Tiering, AutoCloseable {
     private synchronized TierNode startOnce() {
         TierNode parts = running;
         if (parts == null) {
-            parts = new TierNode(node, () -> StoreUrl.open(settings(), s3), dataDir);
+            parts = new TierNode(node, () -> StoreUrl.open(settings(), s3), dataDir, lanes);
             running = parts;
+            relay.start();
             if (closed) {
                 parts.close();
             }
@@ -104,6 +116,11 @@ public final class Tiers implements Tiering, AutoCloseable {
         return settings().getBoolean("follower.fetch.last.tiered.offset.enable");
     }
 
+    /** Replication through the store. */
+    public Relay relay() {
+        return relay;
+    }
+
     /** What operators see and do; empty on a node without tiered storage. */
     public Optional<TierAdmin> admin() {
         return Optional.ofNullable(running).map(TierAdmin::new);
@@ -112,6 +129,7 @@ public final class Tiers implements Tiering, AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        Optional.ofNullable(running).ifPresent(TierNode::close);
+        relayHost.close();
+        Optional.ofNullable(running).ifPresentOrElse(TierNode::close, lanes::close);
     }
 }

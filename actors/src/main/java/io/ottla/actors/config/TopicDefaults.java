@@ -38,6 +38,7 @@ public final class TopicDefaults {
             Map.entry("min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio"),
             Map.entry("min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms"),
             Map.entry("min.insync.replicas", "min.insync.replicas"),
+            Map.entry("ottla.replication.path", "ottla.replication.path"),
             Map.entry("ottla.retention.by", "ottla.retention.by"),
             Map.entry("ottla.tier.roll.ms", "ottla.tier.roll.ms"),
             Map.entry("preallocate", "log.preallocate"),

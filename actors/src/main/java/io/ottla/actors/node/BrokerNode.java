@@ -18,6 +18,7 @@ import io.ottla.actors.courier.Courier;
 import io.ottla.actors.courier.Silence;
 import io.ottla.actors.health.HeapWatch;
 import io.ottla.actors.health.PeerWarnings;
+import io.ottla.actors.health.RackWarnings;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.VoterRules;
@@ -170,6 +171,7 @@ public final class BrokerNode<C extends Coordination> {
                 serving,
                 clusterClock);
         vitals.whenOneHasEnded(contact::silence);
+        Warnings.of(system).add(new RackWarnings(identity.nodeId(), metadata, settings));
         Warnings.of(system).add(new PeerWarnings(membership.links()::missed, metadata, clusterClock));
         ActorRef<NodeActor.Command> actor = node(system, identity, parts, controller, contact, membership.probe());
         LogChecks checks = new LogChecks();

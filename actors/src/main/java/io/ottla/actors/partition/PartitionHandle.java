@@ -10,6 +10,7 @@ import io.ottla.actors.partition.readers.UnfinishedJobs;
 import io.ottla.actors.partition.readers.ViewListener;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.mirror.MirrorProgress;
+import io.ottla.actors.relay.LedLog;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogView;
@@ -35,7 +36,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. Only the partition actor publishes views. The node's self-check may mark the replica as superseded, isolated or stalled.
  */
-public final class PartitionHandle {
+public final class PartitionHandle implements LedLog {
+    private static final long URGENT_MS = 1_000;
+
     private final TopicIdPartition id;
     private final DataWaiters waiters = new DataWaiters(this::view);
     private final ReplicaWork work = new ReplicaWork();
@@ -60,6 +63,8 @@ public final class PartitionHandle {
     private volatile boolean isolated;
     private volatile boolean stalled;
     private volatile int stallsBegun;
+    private volatile long urgentUntilMs = Long.MIN_VALUE;
+    private volatile long urgentBelow;
     private volatile @Nullable StoreAhead storeAhead;
 
     /** A handle that has neither actor nor view yet. */
@@ -127,6 +132,32 @@ public final class PartitionHandle {
     public @Nullable PartitionView leadingView() {
         PartitionView current = view();
         return current != null && current.leads() && !isolated ? current : null;
+    }
+
+    @Override
+    public @Nullable LogView logAsLeaderOf(int leaderEpoch) {
+        PartitionView current = view();
+        return current != null && current.leads() && current.leaderEpoch() == leaderEpoch ? current.log() : null;
+    }
+
+    /** For the next second, followers get the records from this node, even if the topic replicates through the store. Any thread. */
+    public void markUrgent() {
+        boolean was = Uptime.ms() < urgentUntilMs;
+        urgentUntilMs = Uptime.ms() + URGENT_MS;
+        if (!was) {
+            tellListeners();
+        }
+    }
+
+    /** Like {@link #markUrgent}, and the records below this offset stay so. */
+    public void markUrgentBelow(long offset) {
+        urgentBelow = offset;
+        markUrgent();
+    }
+
+    /** Whether a follower at this offset must not wait for the store. */
+    public boolean isUrgentAt(long offset) {
+        return offset < urgentBelow || Uptime.ms() < urgentUntilMs;
     }
 
     /** The partition in this metadata; empty if its topic is gone. */

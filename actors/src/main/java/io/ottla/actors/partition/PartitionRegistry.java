@@ -3,11 +3,13 @@ package io.ottla.actors.partition;
 import io.ottla.actors.partition.readers.UnfinishedJobs;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.StalledFollower;
+import io.ottla.actors.relay.Relay;
 import io.ottla.actors.time.Uptime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -23,6 +25,7 @@ public final class PartitionRegistry {
     private final RefusedBatches refusedBatches = new RefusedBatches();
 
     private volatile int isolatedLeaders;
+    private volatile Optional<Relay> relay = Optional.empty();
     private volatile UnfinishedJobs unfinishedJobs = UnfinishedJobs.NONE;
 
     /** The replica of a partition, or null when this node has none. */
@@ -80,6 +83,16 @@ public final class PartitionRegistry {
     /** Call it before the first replica is added. */
     public void setUnfinishedJobs(UnfinishedJobs jobs) {
         unfinishedJobs = jobs;
+    }
+
+    /** Carries the records of these replicas through the store; empty on a node that cannot have a store. */
+    public Optional<Relay> relay() {
+        return relay;
+    }
+
+    /** Call it before the first replica is added. */
+    public void setRelay(Relay ofNode) {
+        relay = Optional.of(ofNode);
     }
 
     /** Adds a replica; one with another topic id is replaced. */

@@ -124,6 +124,7 @@ class LevelsTest {
             case WHOLE_BACKUP ->
                 "[one key for all records](backup.md#the-key) in the store, and cheaper rounds of the backup";
             case STRICTER_CONTRACTS -> "[contracts](data-contracts.md) that demand formats or the newest versions";
+            case RACK_PATHS -> "[replication through the store](zones.md), and leaders in one rack";
             case SCHEDULED_RECORDS -> "[scheduled records](scheduling.md)";
             case ORDERED_QUEUES ->
                 "[order by key](reference/queues.md#order-by-key) and [redrives](reference/queues.md#redrive) in queues";

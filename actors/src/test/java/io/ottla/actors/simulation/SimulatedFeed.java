@@ -4,20 +4,30 @@ import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
+import io.ottla.actors.partition.readers.ViewListener;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.FollowerFetch;
+import io.ottla.actors.relay.Relay;
+import io.ottla.actors.relay.state.Pointer;
+import io.ottla.actors.relay.state.Route;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.LogView;
 import io.ottla.storage.ReadResult;
 import io.ottla.storage.epoch.EpochEndOffset;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
 /** A follower's fetch session with its leader. It stands in for the Kafka port at both ends, and answers as {@code ReplicaReader} does. */
 public final class SimulatedFeed implements LeaderFeed {
+    private static final ViewListener POLLS = () -> {};
+
     private final Link link;
     private final int leader;
     private final int leaderEpoch;
@@ -60,6 +70,16 @@ public final class SimulatedFeed implements LeaderFeed {
 
         /** Sends from that node to the follower. */
         void toFollower(int leader, Runnable arrival);
+
+        /** The follower's own relay, if the cluster has a store. */
+        default Optional<Relay> relay() {
+            return Optional.empty();
+        }
+
+        /** The relay of that node, if it sends this follower's records through the store at present. */
+        default Optional<Relay> relayOf(int leader) {
+            return Optional.empty();
+        }
 
         /** What the leader hears of a request, so that a rule can be broken. */
         default FetchFrom heard(FetchFrom sent) {
@@ -132,6 +152,7 @@ public final class SimulatedFeed implements LeaderFeed {
     private void send(FetchFrom from, boolean named, long number) {
         long inSession = session;
         long brokerEpoch = link.brokerEpoch();
+        boolean takesPointers = link.relay().filter(Relay::isUsable).isPresent();
         link.toLeader(leader, replica -> {
             PartitionView view = replica.view();
             if (view == null || !view.leads()) {
@@ -140,16 +161,25 @@ public final class SimulatedFeed implements LeaderFeed {
             if (view.leaderEpoch() < leaderEpoch) {
                 replica.tell(new Partition.StopLeading(leaderEpoch - 1));
             } else if (view.leaderEpoch() == leaderEpoch) {
-                Partition.FromLeader answer = read(view.log(), link.heard(from));
+                LogView log = view.log();
+                Optional<Relay> relay = takesPointers ? link.relayOf(leader) : Optional.empty();
+                long reachableEnd = relay.map(one -> one.reachableEnd(replica, leaderEpoch, log))
+                        .orElse(log.logEndOffset());
+
+                LongFunction<Route> routes =
+                        offset -> relay.map(one -> one.route(replica, leaderEpoch, log, offset, link.maxBytes(), POLLS))
+                                .orElse(new Route.Direct(log.logEndOffset()));
+                List<Pointer> pointers = new ArrayList<>();
+                Partition.FromLeader answer = read(log, link.heard(from), routes, pointers);
                 boolean overtaken = number < heard && inSession == heardInSession;
                 if (named && !overtaken && answer.error() == Errors.NONE && answer.diverging() == null) {
                     if (number > heard) {
                         heard = number;
                         heardInSession = inSession;
                     }
-                    replica.tell(fetched(from, brokerEpoch, inSession, view.log()));
+                    replica.tell(fetched(from, brokerEpoch, inSession, reachableEnd));
                 }
-                link.toFollower(leader, () -> take(answer, from, number));
+                link.toFollower(leader, () -> take(answer, pointers, from, number));
             }
         });
         link.after(8 * link.pollMs(), () -> {
@@ -160,7 +190,7 @@ public final class SimulatedFeed implements LeaderFeed {
         });
     }
 
-    private Partition.FollowerFetched fetched(FetchFrom from, long brokerEpoch, long inSession, LogView log) {
+    private Partition.FollowerFetched fetched(FetchFrom from, long brokerEpoch, long inSession, long leaderEnd) {
         return new Partition.FollowerFetched(
                 leaderEpoch,
                 new FollowerFetch(
@@ -169,11 +199,11 @@ public final class SimulatedFeed implements LeaderFeed {
                         inSession,
                         from.offset(),
                         from.logStartOffset(),
-                        log.logEndOffset(),
+                        leaderEnd,
                         from.hasRoom()));
     }
 
-    private Partition.FromLeader read(LogView log, FetchFrom from) {
+    private Partition.FromLeader read(LogView log, FetchFrom from, LongFunction<Route> routes, List<Pointer> pointers) {
         long offset = from.offset();
         boolean compares = from.lastEpoch() >= 0;
         EpochEndOffset end = log.endOffsetForFollower(from.lastEpoch(), leaderEpoch);
@@ -186,12 +216,27 @@ public final class SimulatedFeed implements LeaderFeed {
         } else if (offset == log.logEndOffset() || !from.hasRoom()) {
             return answer(log, Errors.NONE, null, MemoryRecords.EMPTY);
         }
-        return answer(log, Errors.NONE, null, MemoryRecords.readableRecords(bytes(log, offset, link.maxBytes())));
+        Route route = routes.apply(offset);
+        if (route instanceof Route.Load load) {
+            pointers.addAll(load.pointers());
+        }
+        return answer(
+                log,
+                Errors.NONE,
+                null,
+                route instanceof Route.Direct(long below)
+                        ? MemoryRecords.readableRecords(
+                                bytes(log, offset, link.maxBytes(), Math.min(below, log.logEndOffset())))
+                        : MemoryRecords.EMPTY);
     }
 
     /** A copy of the batches from this local offset on. The last one may be cut short. */
     public static ByteBuffer bytes(LogView log, long offset, int maxBytes) {
-        LogSlice slice = ((ReadResult.Read) log.read(offset, maxBytes, log.logEndOffset(), true)).slice();
+        return bytes(log, offset, maxBytes, log.logEndOffset());
+    }
+
+    private static ByteBuffer bytes(LogView log, long offset, int maxBytes, long below) {
+        LogSlice slice = ((ReadResult.Read) log.read(offset, maxBytes, below, true)).slice();
         ByteBuffer bytes = ByteBuffer.allocate(slice.length());
         slice.copyTo(bytes);
         slice.release();
@@ -212,8 +257,35 @@ public final class SimulatedFeed implements LeaderFeed {
                 log.arrivals());
     }
 
-    private void take(Partition.FromLeader answer, FetchFrom from, long number) {
+    private void load(Partition.FromLeader answer, List<Pointer> pointers, FetchFrom from, long number) {
+        var _ = link.relay()
+                .orElseThrow()
+                .load(List.of(pointers))
+                .whenComplete((loaded, failure) -> link.after(0, () -> {
+                    if (failure == null) {
+                        Partition.FromLeader whole = new Partition.FromLeader(
+                                this,
+                                answer.error(),
+                                null,
+                                MemoryRecords.readableRecords(loaded.getFirst().batches()),
+                                answer.highWatermark(),
+                                answer.logStartOffset(),
+                                answer.replacedBelow(),
+                                answer.arrivals());
+                        take(whole, List.of(), from, number);
+                        loaded.getFirst().release().run();
+                    } else if (number == request) {
+                        send(from, true, ++request);
+                    }
+                }));
+    }
+
+    private void take(Partition.FromLeader answer, List<Pointer> pointers, FetchFrom from, long number) {
         if (number != request) {
+            return;
+        }
+        if (!pointers.isEmpty()) {
+            load(answer, pointers, from, ++request);
             return;
         }
         if (answer.error() == Errors.NONE

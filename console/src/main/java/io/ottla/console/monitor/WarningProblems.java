@@ -146,6 +146,11 @@ public final class WarningProblems {
                         Diagnosis.WARNING,
                         "The store needs attention",
                         "'ottla tier status' shows each tiered partition, and the backup.");
+            case "store_replication" ->
+                new Wording(
+                        Diagnosis.WARNING,
+                        "Replication bypasses the store",
+                        "No record is at risk. The traffic between zones costs money until the cause is removed.");
             case "flush" -> new Wording(Diagnosis.CRITICAL, "Flushing fails", "Check the disk and its free space.");
             case "retention" ->
                 new Wording(

@@ -34,7 +34,7 @@ public record CopyFacts(long replacedBelow, Arrivals arrivals) {
 
     /** Adds them to what was read from this offset, unless there is nothing to tell. The response's version must have tagged fields. */
     static void tell(PartitionRead read, LogView log, long offset, boolean isCompacted) {
-        Arrivals arrivals = read.bytes() == 0 ? Arrivals.NONE : log.arrivals().from(offset);
+        Arrivals arrivals = read.bringsRecords() ? log.arrivals().from(offset) : Arrivals.NONE;
         if (isCompacted || !arrivals.isEmpty()) {
             byte[] marks = arrivals.bytes();
             OwnField.put(

@@ -1,6 +1,8 @@
 package io.ottla.protocol.fetch;
 
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.relay.state.Pointer;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -13,9 +15,19 @@ import org.apache.kafka.common.protocol.Errors;
  * @param topic its topic's name, empty when there is no topic of the id
  * @param data the partition's part of the response; owns the slice of the log in it
  * @param awaited where to wait for more; empty when the partition cannot be read here
+ * @param pointers where a follower finds the records in the store, if the response has none
  */
 public record PartitionRead(
-        FetchKey key, String topic, FetchResponseData.PartitionData data, Optional<Awaited> awaited) {
+        FetchKey key,
+        String topic,
+        FetchResponseData.PartitionData data,
+        Optional<Awaited> awaited,
+        List<Pointer> pointers) {
+    /** A read without pointers. */
+    public PartitionRead(FetchKey key, String topic, FetchResponseData.PartitionData data, Optional<Awaited> awaited) {
+        this(key, topic, data, awaited, List.of());
+    }
+
     /**
      * Where more will come.
      *
@@ -33,6 +45,18 @@ public record PartitionRead(
     /** Bytes of records. */
     public int bytes() {
         return data.records() == null ? 0 : data.records().sizeInBytes();
+    }
+
+    /** Whether it has records, or pointers to them. */
+    boolean bringsRecords() {
+        return bytes() > 0 || !pointers.isEmpty();
+    }
+
+    /** The bytes that its pointers name. */
+    int storedBytes() {
+        return pointers.isEmpty()
+                ? 0
+                : pointers.stream().mapToInt(Pointer::length).sum();
     }
 
     /** Whether it has records that no wait would make more, although the partition goes on behind them. */

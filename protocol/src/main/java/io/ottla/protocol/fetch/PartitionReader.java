@@ -26,10 +26,10 @@ public final class PartitionReader {
     private final LogReader logs;
 
     /** A reader of the partitions of this node. */
-    public PartitionReader(Broker broker) {
+    public PartitionReader(Broker broker, NearReplicas near) {
         this.broker = broker;
         this.replicas = new Replicas(broker.partitions());
-        this.near = new NearReplicas(broker);
+        this.near = near;
         this.logs = new LogReader(broker.logDirs(), false);
     }
 

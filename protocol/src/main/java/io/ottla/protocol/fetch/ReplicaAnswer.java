@@ -12,6 +12,8 @@ public final class ReplicaAnswer {
     private final ReadBudget budget;
     private final Map<FetchKey, PartitionRead> found = new LinkedHashMap<>();
 
+    private long storedBytes;
+
     /** An answer with nothing in it. */
     public ReplicaAnswer(int maxBytes) {
         this.budget = new ReadBudget(maxBytes);
@@ -23,6 +25,7 @@ public final class ReplicaAnswer {
 
     void add(PartitionRead read) {
         found.put(read.key(), read);
+        storedBytes += read.storedBytes();
     }
 
     /** This partition is about to be read again. */
@@ -30,6 +33,7 @@ public final class ReplicaAnswer {
         PartitionRead before = found.remove(key);
         if (before != null) {
             budget.giveBack(before.bytes());
+            storedBytes -= before.storedBytes();
             before.release();
         }
     }
@@ -47,6 +51,11 @@ public final class ReplicaAnswer {
     /** Bytes of records. */
     public long bytes() {
         return found.values().stream().mapToLong(PartitionRead::bytes).sum();
+    }
+
+    /** The bytes that its pointers name. */
+    public long storedBytes() {
+        return storedBytes;
     }
 
     /** What was read, in that order. */

@@ -1,7 +1,10 @@
 package io.ottla.protocol.fetch;
 
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.readers.FollowerSession;
+import io.ottla.protocol.Broker;
+import io.ottla.protocol.metrics.RackTraffic;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -24,7 +27,11 @@ final class ReplicaPlace implements FollowerSession {
     private boolean owesPosition;
     private boolean unreported;
     private boolean sentRecords;
+    private boolean sentPointers;
     private int refusals;
+    private Crossing crossing = Crossing.NONE;
+    private Crossing usualCrossing = Crossing.NONE;
+    private long crossingAsOf = -1;
     private long cutTo = -1;
     private long toldHighWatermark = NOTHING_TOLD;
     private long toldLogStart = NOTHING_TOLD;
@@ -56,6 +63,7 @@ final class ReplicaPlace implements FollowerSession {
             cutTo = next.offset();
         }
         sentRecords = false;
+        sentPointers = false;
         position = next;
         logStartOffset = followersLogStart;
         owesPosition = false;
@@ -70,6 +78,17 @@ final class ReplicaPlace implements FollowerSession {
     /** Whether the follower has asked again and again for records that it was sent. It does so when their checksum, offsets or epoch are wrong. */
     boolean refusesRecords() {
         return refusals >= REFUSALS_OF_DAMAGE;
+    }
+
+    /** How the records go at present. {@link #count} goes by the last answer. */
+    Crossing crossing(Broker broker) {
+        MetadataImage image = broker.metadata().image();
+        if (handle != null && image.sequenceNr() != crossingAsOf) {
+            crossingAsOf = image.sequenceNr();
+            usualCrossing = Crossing.of(image, broker.settings().get(), handle, broker.nodeId(), follower());
+        }
+        crossing = usualCrossing == Crossing.STORE && isUrgent() ? Crossing.URGENT : usualCrossing;
+        return crossing;
     }
 
     /** Whether the leader has yet to be told where the follower is. */
@@ -88,6 +107,7 @@ final class ReplicaPlace implements FollowerSession {
                 handle.unlisten(this);
             }
             handle = next;
+            crossingAsOf = -1;
             if (next != null) {
                 next.listen(this);
             }
@@ -117,9 +137,16 @@ final class ReplicaPlace implements FollowerSession {
         queued.set(false);
     }
 
-    /** Whether it was sent records, or an error, and has not said since where it is: nothing is for it until then. */
+    /**
+     * Whether it was sent records, or an error, and has not said since where it is: nothing is for it until then. Records that have become urgent
+     * overtake their pointers.
+     */
     boolean owesPosition() {
-        return owesPosition;
+        return owesPosition && !(sentPointers && isUrgent());
+    }
+
+    private boolean isUrgent() {
+        return handle != null && handle.isUrgentAt(position.offset());
     }
 
     /** Whether the follower knows the watermark and the start of the log in this answer. */
@@ -127,10 +154,16 @@ final class ReplicaPlace implements FollowerSession {
         return data.highWatermark() == toldHighWatermark && data.logStartOffset() == toldLogStart;
     }
 
+    /** Counts what the follower is being sent. */
+    void count(PartitionRead read, RackTraffic traffic) {
+        crossing.count(read, traffic);
+    }
+
     /** The follower is being told this. */
     void tell(PartitionRead read) {
-        sentRecords = read.bytes() > 0;
-        owesPosition = read.bytes() > 0 || read.isUrgent();
+        sentRecords = read.bringsRecords();
+        sentPointers = !read.pointers().isEmpty();
+        owesPosition = sentRecords || read.isUrgent();
         // A follower takes no watermark from an error, or from an answer that makes it cut.
         toldHighWatermark = read.isUrgent() ? NOTHING_TOLD : read.data().highWatermark();
         toldLogStart = read.data().logStartOffset();

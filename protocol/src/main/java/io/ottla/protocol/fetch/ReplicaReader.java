@@ -6,6 +6,9 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.FollowerFetch;
+import io.ottla.actors.relay.Relay;
+import io.ottla.actors.relay.state.Pointer;
+import io.ottla.actors.relay.state.Route;
 import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.partition.Replicas;
@@ -22,6 +25,8 @@ import org.apache.kafka.common.protocol.Errors;
 public final class ReplicaReader {
     /** A segment can be deleted under a reader; a view read again after that shows a later log start. */
     private static final int ATTEMPTS = 3;
+
+    private static final Route ALL_DIRECT = new Route.Direct(Long.MAX_VALUE);
 
     private final Broker broker;
     private final Replicas replicas;
@@ -61,7 +66,7 @@ public final class ReplicaReader {
         }
     }
 
-    private static void report(ReplicaPlace place, ReplicaSession session, PartitionView view) {
+    private void report(ReplicaPlace place, ReplicaSession session, PartitionView view) {
         FetchPosition position = place.position();
         LogView log = view.log();
         place.reported();
@@ -72,10 +77,27 @@ public final class ReplicaReader {
                     session.number(),
                     position.offset(),
                     place.logStartOffset(),
-                    log.logEndOffset(),
+                    reachableEnd(place, session, view),
                     position.maxBytes() != Follower.NO_ROOM);
             place.handle().ifPresent(leader -> leader.tell(new Partition.FollowerFetched(view.leaderEpoch(), fetch)));
         }
+    }
+
+    /** The relay, if the follower gets this partition's records through the store. */
+    private Optional<Relay> relayFor(ReplicaPlace place, ReplicaSession session) {
+        return place.crossing(broker) == Crossing.STORE
+                        && !session.declinesStore()
+                        && place.position().key().byId()
+                ? broker.partitions().relay()
+                : Optional.empty();
+    }
+
+    /** A follower that has all which the store has, has caught up. */
+    private long reachableEnd(ReplicaPlace place, ReplicaSession session, PartitionView view) {
+        Optional<Relay> relay = relayFor(place, session);
+        return relay.isPresent()
+                ? relay.get().reachableEnd(place.handle().orElseThrow(), view.leaderEpoch(), view.log())
+                : view.log().logEndOffset();
     }
 
     private static boolean isAssigned(TopicImage topic, int partition, Follower follower) {
@@ -88,7 +110,7 @@ public final class ReplicaReader {
      * Reads what there is now; what is wrong is told in the answer. Empty while the follower knows of a newer leader epoch than the replica
      * here: as soon as that hears of it too, it reports itself.
      */
-    Optional<PartitionRead> read(ReplicaPlace place, ReplicaSession session, ReadBudget budget) {
+    Optional<PartitionRead> read(ReplicaPlace place, ReplicaSession session, ReplicaAnswer answer) {
         FetchPosition position = place.position();
         PartitionHandle handle = place.handle().orElse(null);
         if (handle == null) {
@@ -120,12 +142,29 @@ public final class ReplicaReader {
                 session.defer(place);
                 return Optional.empty();
             }
-            Optional<PartitionRead> read = read(handle, view.log(), position, budget);
+            LogView log = view.log();
+            Optional<Relay> relay = relayFor(place, session);
+            Route route = ALL_DIRECT;
+            if (relay.isPresent() && wantsRecords(position, log)) {
+                long room = relay.get().windowBytes() - answer.storedBytes();
+                if (room <= 0) {
+                    session.passOver(place);
+                    return Optional.empty();
+                }
+                route = relay.get().route(handle, view.leaderEpoch(), log, position.offset(), (int) room, place);
+            }
+            Optional<PartitionRead> read = read(handle, log, position, route, answer.budget());
             if (read.isPresent()) {
                 return read;
             }
         }
         return Optional.of(LogReader.failed(position.key(), handle.id().topic(), Errors.NOT_LEADER_OR_FOLLOWER));
+    }
+
+    private static boolean wantsRecords(FetchPosition position, LogView log) {
+        return position.maxBytes() != Follower.NO_ROOM
+                && position.offset() < log.logEndOffset()
+                && LogReader.agrees(position, log);
     }
 
     /** These are on their way to the follower. */
@@ -150,10 +189,15 @@ public final class ReplicaReader {
 
     /** Empty when a segment went while it was read; the view that shows so is there already. */
     private Optional<PartitionRead> read(
-            PartitionHandle handle, LogView log, FetchPosition position, ReadBudget budget) {
+            PartitionHandle handle, LogView log, FetchPosition position, Route route, ReadBudget budget) {
         boolean moved = position.offset() < log.localStartOffset();
-        long limit = moved || position.maxBytes() == Follower.NO_ROOM ? position.offset() : log.logEndOffset();
-        Optional<PartitionRead> read = logs.read(handle, log, position, limit, false, budget);
+        long limit = !moved && position.maxBytes() != Follower.NO_ROOM && route instanceof Route.Direct(long below)
+                ? Math.min(below, log.logEndOffset())
+                : position.offset();
+        Optional<PartitionRead> read = logs.read(handle, log, position, limit, false, budget)
+                .map(found -> route instanceof Route.Load(List<Pointer> pointers) && !found.isUrgent()
+                        ? new PartitionRead(found.key(), found.topic(), found.data(), found.awaited(), pointers)
+                        : found);
         read.filter(found -> moved && !found.isUrgent())
                 .ifPresent(found -> found.data()
                         .setErrorCode(Errors.OFFSET_MOVED_TO_TIERED_STORAGE.code())
@@ -167,6 +211,8 @@ public final class ReplicaReader {
             boolean isCompacted = position.offset() < log.replacedBelow()
                     && handle.logConfig().filter(LogConfig::isCompacted).isPresent();
             read.ifPresent(found -> CopyFacts.tell(found, log, position.offset(), isCompacted));
+            read.filter(found -> !found.pointers().isEmpty())
+                    .ifPresent(found -> RelayFields.point(found.data(), found.pointers()));
         }
         return read;
     }

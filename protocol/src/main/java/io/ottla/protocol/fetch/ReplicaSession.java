@@ -3,6 +3,7 @@ package io.ottla.protocol.fetch;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.reply.WakeUps;
 import io.ottla.actors.time.Uptime;
+import io.ottla.protocol.metrics.RackTraffic;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class ReplicaSession {
     private volatile Follower follower;
     private volatile long heardAtMs;
     private int epoch;
+    private boolean declinesStore;
     /** The heap for all partitions that the metadata did not have when they were added. */
     private long unknownBytes;
 
@@ -78,6 +80,11 @@ public final class ReplicaSession {
         return heardAtMs;
     }
 
+    /** Whether the follower cannot load from the store at present. */
+    boolean declinesStore() {
+        return declinesStore;
+    }
+
     /** How many partitions are in it. */
     public int size() {
         return places.size();
@@ -95,6 +102,7 @@ public final class ReplicaSession {
         epoch = FetchMetadata.nextEpoch(epoch);
         follower = from;
         heardAtMs = Uptime.ms();
+        declinesStore = RelayFields.declines(request);
         for (FetchRequestData.ForgottenTopic topic : request.forgottenTopicsData()) {
             for (int partition : topic.partitions()) {
                 forget(FetchKey.of(version, topic.topicId(), topic.topic(), partition));
@@ -184,13 +192,13 @@ public final class ReplicaSession {
         answer.takeBack(key);
         // The first batch comes whole, however large: if even then there is none, it is not for want of room.
         boolean mayLackRoom = !answer.budget().firstBatchDue();
-        reader.read(place, this, answer.budget()).ifPresent(read -> {
+        reader.read(place, this, answer).ifPresent(read -> {
             if (read.isLoading()) {
                 read.awaited().flatMap(PartitionRead.Awaited::load).ifPresent(load -> load.thenRun(place::changed));
             } else if (mayLackRoom && read.leavesAll(place.position().offset())) {
                 passedOver.add(place);
             }
-            if (read.bytes() > 0 || read.isUrgent() || !place.knows(read.data())) {
+            if (read.bringsRecords() || read.isUrgent() || !place.knows(read.data())) {
                 answer.add(read);
             }
         });
@@ -199,6 +207,11 @@ public final class ReplicaSession {
     /** Whether partitions have records that found no room: the answer is full, and the next fetch is to come at once. */
     public boolean hasPassedOver() {
         return !passedOver.isEmpty();
+    }
+
+    /** Leaves a partition for the next fetch, because this answer is full. */
+    void passOver(ReplicaPlace place) {
+        passedOver.add(place);
     }
 
     /** Leaves a partition for a later fetch: it is held back. */
@@ -218,8 +231,11 @@ public final class ReplicaSession {
     }
 
     /** What of a read the follower is told now. */
-    public void tell(List<PartitionRead> news) {
-        news.forEach(read -> place(read).ifPresent(place -> place.tell(read)));
+    public void tell(List<PartitionRead> news, RackTraffic traffic) {
+        news.forEach(read -> place(read).ifPresent(place -> {
+            place.tell(read);
+            place.count(read, traffic);
+        }));
     }
 
     private Optional<ReplicaPlace> place(PartitionRead read) {

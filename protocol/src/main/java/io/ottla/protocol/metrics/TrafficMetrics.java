@@ -12,6 +12,7 @@ public final class TrafficMetrics {
     private final TopicTraffic total = new TopicTraffic();
     private final ConcurrentMap<String, TopicTraffic> byTopic = new ConcurrentHashMap<>();
     private final LongAdder replicationBytesOut = new LongAdder();
+    private final RackTraffic racks = new RackTraffic();
     private final ErrorCounts produceErrors = new ErrorCounts();
     private volatile Predicate<String> topicExists = topic -> true;
     private volatile int sizeAfterPruning;
@@ -58,6 +59,11 @@ public final class TrafficMetrics {
     /** Bytes of records sent to followers. */
     public long replicationBytesOut() {
         return replicationBytesOut.sum();
+    }
+
+    /** What of all this has left the node's rack. */
+    public RackTraffic racks() {
+        return racks;
     }
 
     /** All topics together, deleted ones included. */

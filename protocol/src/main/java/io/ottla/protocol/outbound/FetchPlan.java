@@ -2,9 +2,12 @@ package io.ottla.protocol.outbound;
 
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.relay.Relay;
+import io.ottla.actors.relay.state.Pointer;
 import io.ottla.limits.retry.Backoff;
 import io.ottla.protocol.fetch.CopyFacts;
 import io.ottla.protocol.fetch.Follower;
+import io.ottla.protocol.fetch.RelayFields;
 import io.ottla.protocol.outbound.FollowedPartition.State;
 import io.ottla.protocol.outbound.FollowedPartition.Wish;
 import io.ottla.protocol.outbound.connection.Frame;
@@ -45,6 +48,7 @@ final class FetchPlan {
 
     private String lastRefusal = "";
     private final Throttle throttle;
+    private final StoreLoads loads;
     private int sessionId;
     private final IntUnaryOperator nextEpoch;
     private int sessionEpoch;
@@ -53,12 +57,13 @@ final class FetchPlan {
     /** Requests are counted through all sessions: their own numbers begin anew, and turn. */
     private long requests;
 
-    FetchPlan(Throttle throttle) {
-        this(throttle, FetchMetadata::nextEpoch);
+    FetchPlan(Throttle throttle, StoreLoads loads) {
+        this(throttle, loads, FetchMetadata::nextEpoch);
     }
 
     /** A plan whose sessions number their requests so. */
-    FetchPlan(Throttle throttle, IntUnaryOperator nextEpoch) {
+    FetchPlan(Throttle throttle, StoreLoads loads, IntUnaryOperator nextEpoch) {
+        this.loads = loads;
         this.throttle = throttle;
         this.nextEpoch = nextEpoch;
     }
@@ -211,6 +216,9 @@ final class FetchPlan {
                 .setMaxBytes(limits.maxBytes())
                 .setSessionId(sessionId)
                 .setSessionEpoch(sessionEpoch);
+        if (loads.areDeclined()) {
+            RelayFields.decline(request);
+        }
         addForgotten(request);
         Map<Uuid, FetchRequestData.FetchTopic> topics = new HashMap<>();
         changed.forEach((name, place) -> {
@@ -271,6 +279,7 @@ final class FetchPlan {
                 }
             }
         }
+        loads.begin();
         if (!refused.isEmpty()) {
             // A leader with nothing new for a partition leaves it out of the response.
             refused.stream().filter(place -> place.awaits(request)).toList().forEach(this::served);
@@ -305,27 +314,59 @@ final class FetchPlan {
         }
         served(place);
         MemoryRecords records = records(data.records());
+        List<Pointer> pointers = records.sizeInBytes() == 0 ? RelayFields.pointers(data) : List.of();
+        if (!pointers.isEmpty()) {
+            loads.add(new StoreLoads.Wanted(place, place.loading(), data, pointers));
+            return;
+        }
+        Partition.FromLeader answer = fromLeader(place, data, records);
+        if (records.sizeInBytes() == 0 && error == Errors.NONE && answer.diverging() == null) {
+            place.inform(answer);
+        } else {
+            frame.retain();
+            handOver(place, answer, frame::release, nowMs);
+        }
+    }
+
+    /** Hands the records that were loaded from the store to the followers. Where a load has failed, the leader is asked again. */
+    void takeLoads(long nowMs) {
+        loads.takeEnded(ended -> {
+            FollowedPartition place = ended.wanted().place();
+            if (!place.isLoading(ended.wanted().ticket())) {
+                ended.loaded().ifPresent(unwanted -> unwanted.release().run());
+            } else if (ended.loaded().isPresent()) {
+                Relay.Loaded loaded = ended.loaded().get();
+                MemoryRecords records = MemoryRecords.readableRecords(loaded.batches());
+                handOver(place, fromLeader(place, ended.wanted().data(), records), loaded.release(), nowMs);
+            } else {
+                place.changedTo(place.from());
+                changed.put(Name.of(place), place);
+            }
+        });
+    }
+
+    private void handOver(FollowedPartition place, Partition.FromLeader answer, Runnable release, long nowMs) {
+        appending++;
+        throttle.moved(place, answer.records().sizeInBytes());
+        place.answer(answer, release, nowMs);
+    }
+
+    private static Partition.FromLeader fromLeader(
+            FollowedPartition place, FetchResponseData.PartitionData data, MemoryRecords records) {
         EpochEndOffset diverging = data.divergingEpoch().epoch() < 0
                 ? null
                 : new EpochEndOffset(
                         data.divergingEpoch().epoch(), data.divergingEpoch().endOffset());
         CopyFacts facts = CopyFacts.of(data);
-        Partition.FromLeader answer = new Partition.FromLeader(
+        return new Partition.FromLeader(
                 place,
-                error,
+                Errors.forCode(data.errorCode()),
                 diverging,
                 records,
                 data.highWatermark(),
                 data.logStartOffset(),
                 facts.replacedBelow(),
                 facts.arrivals());
-        if (records.sizeInBytes() == 0 && error == Errors.NONE && diverging == null) {
-            place.inform(answer);
-        } else {
-            appending++;
-            throttle.moved(place, records.sizeInBytes());
-            place.answer(answer, frame, nowMs);
-        }
     }
 
     private static MemoryRecords records(@Nullable BaseRecords records) {

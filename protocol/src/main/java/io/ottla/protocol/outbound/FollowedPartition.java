@@ -6,7 +6,6 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.FetchTrouble;
 import io.ottla.limits.retry.Backoff;
-import io.ottla.protocol.outbound.connection.Frame;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,7 +38,11 @@ final class FollowedPartition implements LeaderFeed {
     private @Nullable FetchFrom from;
     private long answersSent;
     private long namedIn;
-    private @Nullable Frame frame;
+    private long loads;
+
+    /** Gives back the memory of the records that the follower has been handed. */
+    private @Nullable Runnable memory;
+
     private long retryAtMs;
     private long pauseMs;
 
@@ -51,6 +54,8 @@ final class FollowedPartition implements LeaderFeed {
         CHANGED,
         /** The leader knows. */
         ASKED,
+        /** The leader has sent pointers, and their records are being loaded from the store. */
+        LOADING,
         /** The follower has got records, and is appending them. */
         APPENDING,
         /** It has appended them, and its disk takes its time. */
@@ -172,12 +177,12 @@ final class FollowedPartition implements LeaderFeed {
         from = next;
         handedOverMs = NOT_HANDED_OVER;
         state = State.CHANGED;
-        releaseFrame();
+        releaseMemory();
     }
 
     void forcing() {
         state = State.FORCING;
-        releaseFrame();
+        releaseMemory();
     }
 
     /** The connection is new: what the leader was told before is forgotten. */
@@ -192,28 +197,38 @@ final class FollowedPartition implements LeaderFeed {
         state = State.ASKED;
     }
 
-    /** Whether an answer to this request is about the offset that the follower has now. */
+    /** Whether an answer to this request is about the offset that the follower has now. The leader may overtake a load. */
     boolean awaits(long request) {
-        return state == State.ASKED && request >= namedIn;
+        return (state == State.ASKED || state == State.LOADING) && request >= namedIn;
+    }
+
+    /** Returns the ticket of the load. */
+    long loading() {
+        state = State.LOADING;
+        return ++loads;
+    }
+
+    /** Whether the follower still wants this load's records. */
+    boolean isLoading(long ticket) {
+        return state == State.LOADING && ticket == loads;
     }
 
     /** Hands records, or an error, to the follower, who has to say where to go on. */
-    void answer(Partition.FromLeader answer, Frame memory, long nowMs) {
+    void answer(Partition.FromLeader answer, Runnable release, long nowMs) {
         state = State.APPENDING;
         handedOverMs = nowMs;
-        memory.retain();
-        frame = memory;
+        memory = release;
         answersSent++;
         follower.tell(answer);
     }
 
     /** Records that wait for a stalled directory hold memory that the other directories need (safety rule M11). */
     void withdrawIfStalled() {
-        if (frame != null && follower.isStalled()) {
+        if (memory != null && follower.isStalled()) {
             // Each side writes before it reads, so the follower never reads a released frame.
             withdrawnAnswer = answersSent;
             if (answersReceived.get() < answersSent) {
-                releaseFrame();
+                releaseMemory();
             }
         }
     }
@@ -235,7 +250,7 @@ final class FollowedPartition implements LeaderFeed {
         pauseMs = backoff.nextMs(pauseMs);
         retryAtMs = nowMs + pauseMs;
         state = State.PAUSED;
-        releaseFrame();
+        releaseMemory();
     }
 
     /** Is held back until then. */
@@ -250,14 +265,14 @@ final class FollowedPartition implements LeaderFeed {
 
     void closed() {
         state = State.SILENT;
-        releaseFrame();
+        releaseMemory();
     }
 
-    private void releaseFrame() {
-        Frame held = frame;
+    private void releaseMemory() {
+        Runnable held = memory;
         if (held != null) {
-            frame = null;
-            held.release();
+            memory = null;
+            held.run();
         }
     }
 }

@@ -6,6 +6,7 @@ import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchTrouble;
+import io.ottla.actors.relay.Relay;
 import io.ottla.actors.reply.WakeUps;
 import io.ottla.limits.retry.Backoff;
 import io.ottla.protocol.fetch.Follower;
@@ -24,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +45,7 @@ final class LeaderStream extends NodeStream {
     private final Carrier<Delivery> carrier;
     private final Among among;
     private final FetchPlan plan;
+    private final StoreLoads loads;
     private final FrameBuffers buffers;
     private final Queue<FollowedPartition> wishes = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean called = new AtomicBoolean();
@@ -52,11 +55,18 @@ final class LeaderStream extends NodeStream {
     private long heardMs = Long.MIN_VALUE;
     private long warnOfMemoryAtMs = Long.MAX_VALUE;
 
-    LeaderStream(OutboundContext context, Sockets sockets, Among among, Throttle throttle, FrameBuffers buffers) {
+    LeaderStream(
+            OutboundContext context,
+            Sockets sockets,
+            Among among,
+            Throttle throttle,
+            FrameBuffers buffers,
+            Supplier<Optional<Relay>> relay) {
         super(context, among.leader());
         this.among = among;
         this.carrier = Carrier.of(sockets, new ResponseReader.Memory(buffers, this::reading));
-        this.plan = new FetchPlan(throttle);
+        this.loads = new StoreLoads(relay, this::call);
+        this.plan = new FetchPlan(throttle, loads);
         this.buffers = buffers;
     }
 
@@ -107,7 +117,7 @@ final class LeaderStream extends NodeStream {
     }
 
     private void call() {
-        if (!wishes.isEmpty() && called.compareAndSet(false, true)) {
+        if ((!wishes.isEmpty() || loads.haveEnded()) && called.compareAndSet(false, true)) {
             wake();
         }
     }
@@ -136,6 +146,9 @@ final class LeaderStream extends NodeStream {
         for (FollowedPartition place = wishes.poll(); place != null; place = wishes.poll()) {
             FollowedPartition from = place;
             place.takeWish().ifPresent(wish -> plan.take(from, wish, nowMs(), longestPauseMs));
+        }
+        if (loads.haveEnded()) {
+            WakeUps.after(() -> plan.takeLoads(nowMs()));
         }
     }
 
@@ -194,7 +207,7 @@ final class LeaderStream extends NodeStream {
 
     @Override
     boolean hasWork() {
-        return !plan.isEmpty() || !wishes.isEmpty();
+        return !plan.isEmpty() || !wishes.isEmpty() || loads.haveEnded();
     }
 
     private void lost(Throwable cause) {

@@ -5,14 +5,17 @@ import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.LeaderFeeds;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.relay.Relay;
 import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.outbound.connection.FrameBuffers;
 import io.ottla.protocol.outbound.connection.Sockets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -22,12 +25,14 @@ final class TcpLeaderFeeds implements LeaderFeeds {
     private final Sockets sockets;
     private final Throttle throttle;
     private final FrameBuffers buffers;
+    private final Supplier<Optional<Relay>> relay;
 
     /** Bounded by the brokers there have been. */
     private final ConcurrentMap<Integer, List<LeaderStream>> streams = new ConcurrentHashMap<>();
 
     /** The feeds of a node; they connect when something is to be followed. */
-    TcpLeaderFeeds(OutboundContext context, Sockets sockets) {
+    TcpLeaderFeeds(OutboundContext context, Sockets sockets, Supplier<Optional<Relay>> relay) {
+        this.relay = relay;
         this.sockets = sockets;
         this.context = context;
         this.buffers =
@@ -46,7 +51,7 @@ final class TcpLeaderFeeds implements LeaderFeeds {
         int count = NodeThreads.of(context.settings().get()).leaderStreams();
         return IntStream.range(0, count)
                 .mapToObj(number -> new LeaderStream(
-                        context, sockets, new LeaderStream.Among(leader, number, count), throttle, buffers))
+                        context, sockets, new LeaderStream.Among(leader, number, count), throttle, buffers, relay))
                 .toList();
     }
 

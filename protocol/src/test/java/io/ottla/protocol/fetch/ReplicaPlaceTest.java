@@ -2,45 +2,40 @@ package io.ottla.protocol.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.relay.state.Pointer;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicaPlaceTest {
-    private final FetchKey key = FetchKey.of((short) 18, new Uuid(1, 1), "orders", 0);
-    private final FetchPosition position =
-            FetchPosition.of(key, new FetchRequestData.FetchPartition().setFetchOffset(9));
-    private final ReplicaPlace place =
-            new ReplicaPlace(new ReplicaSession(1, 0, 1, new Follower(2, 7), any -> true), position);
-
     @Test
-    void aFollowerThatHasCutItsLogIsToldTheWatermarkAgain() {
-        PartitionRead diverging = answer();
-        diverging.data().divergingEpoch().setEpoch(1).setEndOffset(9);
-        place.tell(diverging);
+    void urgentRecordsOvertakeTheirPointersOnce() {
+        Uuid topic = new Uuid(5, 5);
+        FetchKey key = FetchKey.of((short) 17, topic, "", 0);
+        PartitionHandle leader = new PartitionHandle(new TopicIdPartition(topic, 0, "orders"));
+        ReplicaPlace place = new ReplicaPlace(
+                new ReplicaSession(1, 0, 1, new Follower(2, 8), _ -> true),
+                FetchPosition.of(key, new FetchRequestData.FetchPartition().setFetchOffset(10)));
+        place.listenTo(leader);
+        FetchResponseData.PartitionData data = new FetchResponseData.PartitionData();
+        Pointer pointer = new Pointer(new Pointer.ObjectName(1, 1), 0, 100, 0, false);
 
-        place.moveTo(position, 5);
+        place.tell(new PartitionRead(key, "orders", data, Optional.empty(), List.of(pointer)));
+        assertThat(place.owesPosition()).isTrue();
 
-        assertThat(place.knows(answer().data())).isFalse();
-    }
+        leader.markUrgentBelow(12);
+        assertThat(place.owesPosition()).isFalse();
 
-    @ParameterizedTest
-    @CsvSource({"4, false", "5, true"})
-    void aFollowerThatHasNotTakenTheLogStartIsToldItAgain(long reportedStart, boolean knows) {
-        PartitionRead read = answer();
-        place.tell(read);
-
-        place.moveTo(position, reportedStart);
-
-        assertThat(place.knows(read.data())).isEqualTo(knows);
-    }
-
-    private PartitionRead answer() {
-        PartitionRead read = LogReader.failed(key, "orders", Errors.NONE);
-        read.data().setLogStartOffset(5).setHighWatermark(9);
-        return read;
+        data.setRecords(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])));
+        place.tell(new PartitionRead(key, "orders", data, Optional.empty()));
+        assertThat(place.owesPosition()).isTrue();
     }
 }

@@ -163,7 +163,8 @@ final class ConnectedNodes implements AutoCloseable {
                                 TcpOutbound.create(
                                                 context,
                                                 (actors, target, memory) ->
-                                                        node.port.sockets().to(actors, target, memory))
+                                                        node.port.sockets().to(actors, target, memory),
+                                                Optional::empty)
                                         .leaders(),
                                 this::grant,
                                 new Everybody()),

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -95,7 +96,8 @@ class FetchLoopTest {
             NO_SOCKETS,
             new LeaderStream.Among(LEADER, 0, 1),
             Throttle.NONE,
-            buffers);
+            buffers,
+            Optional::empty);
     private final TestInbox<Partition.Command> toldBusy = TestInbox.create();
     private final List<LeaderFeed> places = new ArrayList<>();
     private final Deque<Integer> unanswered = new ArrayDeque<>();

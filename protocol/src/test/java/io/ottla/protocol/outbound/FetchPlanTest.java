@@ -28,11 +28,13 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 class FetchPlanTest {
+    private static final StoreLoads NO_LOADS = new StoreLoads(Optional::empty, () -> {});
+
     private static final Uuid TOPIC = new Uuid(5, 5);
     private static final int SESSION = 99;
     private static final long LONGEST_PAUSE_MS = 1_000;
 
-    private FetchPlan plan = new FetchPlan(Throttle.NONE);
+    private FetchPlan plan = new FetchPlan(Throttle.NONE, NO_LOADS);
     private final FrameBuffers buffers = new FrameBuffers(1_000_000);
     private final Follows zero = new Follows(0);
     private final Follows one = new Follows(1);
@@ -150,6 +152,20 @@ class FetchPlanTest {
     }
 
     @Test
+    void takesRecordsThatOvertakeALoadFromTheStore() {
+        plan.startSession();
+        fetch(zero, 10);
+        next();
+        long load = zero.place.loading();
+
+        answer(0, records(0));
+
+        assertThat(((Partition.FromLeader) zero.told.receiveMessage()).records().sizeInBytes())
+                .isPositive();
+        assertThat(zero.place.isLoading(load)).isFalse();
+    }
+
+    @Test
     void dropsAnAnswerThatIsAboutAnEarlierOffset() {
         plan.startSession();
         fetch(zero, 10);
@@ -166,7 +182,7 @@ class FetchPlanTest {
     /** A session's numbers turn after 2,147,483,647 requests; here after three. */
     @Test
     void aPartitionThatWasNamedBeforeTheNumbersTurnedStillGetsItsRecords() {
-        plan = new FetchPlan(Throttle.NONE, epoch -> epoch == 3 ? 1 : epoch + 1);
+        plan = new FetchPlan(Throttle.NONE, NO_LOADS, epoch -> epoch == 3 ? 1 : epoch + 1);
         plan.startSession();
         fetch(zero, 10);
         for (int i = 0; i < 4; i++) {
@@ -184,15 +200,17 @@ class FetchPlanTest {
     @Test
     void aPartitionThatIsHeldBackAsksTheThrottleAgain() {
         AtomicLong waitMs = new AtomicLong(500);
-        plan = new FetchPlan(new Throttle() {
-            @Override
-            public long waitMs(FollowedPartition place) {
-                return waitMs.get();
-            }
+        plan = new FetchPlan(
+                new Throttle() {
+                    @Override
+                    public long waitMs(FollowedPartition place) {
+                        return waitMs.get();
+                    }
 
-            @Override
-            public void moved(FollowedPartition place, long bytes) {}
-        });
+                    @Override
+                    public void moved(FollowedPartition place, long bytes) {}
+                },
+                NO_LOADS);
         plan.startSession();
         fetch(zero, 10);
 

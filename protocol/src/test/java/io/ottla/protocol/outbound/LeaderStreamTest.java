@@ -15,6 +15,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.protocol.outbound.connection.FrameBuffers;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -46,7 +47,8 @@ class LeaderStreamTest {
                         FetchLoopTest.NO_SOCKETS,
                         new LeaderStream.Among(1, 0, 1),
                         Throttle.NONE,
-                        new FrameBuffers(1_000_000))
+                        new FrameBuffers(1_000_000),
+                        Optional::empty)
                 .open(0, new PartitionHandle(new TopicIdPartition(new Uuid(5, 5), 0, "orders")));
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);

@@ -2,6 +2,7 @@ package io.ottla.server.parts;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.node.extension.CoordinationContext;
+import io.ottla.actors.relay.Relay;
 import io.ottla.s3.S3Store;
 import io.ottla.tier.StoreUrl;
 import io.ottla.tier.TierAdmin;
@@ -60,6 +61,11 @@ public final class NodeTiers implements AutoCloseable {
                 .toCompletableFuture()
                 .completeOnTimeout(false, FIRST_CHECK_SECONDS, TimeUnit.SECONDS)
                 .join();
+    }
+
+    /** Replication through the store; empty until the broker is created. */
+    public Optional<Relay> relay() {
+        return tiers.map(Tiers::relay);
     }
 
     /** What operators see and do; empty on a node without tiered storage. */

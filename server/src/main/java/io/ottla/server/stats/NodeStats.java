@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.node.Disks;
 import io.ottla.actors.node.extension.OutboundContext;
+import io.ottla.actors.relay.Relay;
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.parts.Trouble;
@@ -15,6 +16,7 @@ import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.ApiMetrics;
 import io.ottla.protocol.metrics.LatencyHistogram;
 import io.ottla.protocol.metrics.RequestMetrics;
+import io.ottla.protocol.metrics.TrafficMetrics;
 import io.ottla.protocol.outbound.RemoteHighWatermarks;
 import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.storage.disk.Fsyncs;
@@ -34,6 +36,7 @@ import io.ottla.web.metrics.BrokerStats.Requests;
 import io.ottla.web.metrics.BrokerStats.Throttled;
 import io.ottla.web.metrics.BrokerStats.TopicTraffic;
 import io.ottla.web.metrics.BrokerStats.Traffic;
+import io.ottla.web.metrics.RackStats;
 import io.ottla.web.metrics.SeriesLimits;
 import io.ottla.web.metrics.ShareStats;
 import io.ottla.web.metrics.TierStats;
@@ -248,6 +251,27 @@ public final class NodeStats implements BrokerStats {
     public Optional<TierStats> tier() {
         return tiers.get()
                 .map(admin -> StoreStats.of(admin, broker.metadata().image().tiers()));
+    }
+
+    @Override
+    public Optional<RackStats> racks() {
+        TrafficMetrics traffic = requests.traffic();
+        long toKnownRacks = traffic.racks().toKnownRacks();
+        return broker.settings()
+                .get()
+                .findString("broker.rack")
+                .flatMap(_ -> broker.partitions().relay())
+                .map(Relay::figures)
+                .map(relay -> new RackStats(
+                        traffic.racks().byCause(),
+                        Map.of(
+                                "producers",
+                                traffic.total().bytesIn(),
+                                "consumers",
+                                traffic.total().bytesOut() - toKnownRacks),
+                        relay.requests(),
+                        relay.fallbacks(),
+                        relay.fallsBack()));
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.apache.kafka.common.Uuid;
  *
  * <pre>
  * CLUSTER/store-ID                    binds the store to the cluster
+ * CLUSTER/relay/PROCESS-N             new records on their way to followers, for some seconds
  * CLUSTER/restoring/OTHER             marks a restore of that cluster until it has succeeded
  * CLUSTER/TOPIC/deleted               marks the folder of a deleted topic
  * CLUSTER/TOPIC/swept-MS              since when that marker is all there is
@@ -36,6 +37,11 @@ public record Keys(String clusterId) {
     /** The folder of the markers of unfinished restores. Each is named after the cluster that is restored. */
     public String restoring() {
         return clusterId + "/restoring";
+    }
+
+    /** The folder of replication through the store. */
+    public String relay() {
+        return clusterId + "/relay";
     }
 
     /** The folder of a topic. */

@@ -68,7 +68,7 @@ public final class StoreGate implements AutoCloseable {
         return new ObjectStore() {
             @Override
             public void put(String key, Content content) throws IOException {
-                if (content.length() < LARGE_BYTES) {
+                if (content.length() < LARGE_BYTES || priority == Priority.RELAY) {
                     send(priority, key, content);
                 } else {
                     sendInTurn(priority, key, content);
@@ -82,7 +82,7 @@ public final class StoreGate implements AutoCloseable {
 
             @Override
             public void get(String key, long position, long length, OutputStream target) throws IOException {
-                pace(fetchRate, length);
+                pace(priority, fetchRate, length);
                 pass("get", priority, length, open -> open.get(key, position, length, target));
             }
 
@@ -132,7 +132,7 @@ public final class StoreGate implements AutoCloseable {
     }
 
     private void send(Priority priority, String key, Content content) throws IOException {
-        pace(copyRate, content.length());
+        pace(priority, copyRate, content.length());
         pass("put", priority, content.length(), open -> open.put(key, content));
     }
 
@@ -201,7 +201,10 @@ public final class StoreGate implements AutoCloseable {
         }
     }
 
-    private synchronized void pace(Rate rate, long bytes) throws StoreException {
+    private synchronized void pace(Priority priority, Rate rate, long bytes) throws StoreException {
+        if (priority == Priority.RELAY) {
+            return;
+        }
         long waitMs = rate.paid().waitMs(rate.bytesPerSecond().getAsLong(), Uptime.ms());
         while (waitMs > 0) {
             await(waitMs);
@@ -215,7 +218,7 @@ public final class StoreGate implements AutoCloseable {
     private synchronized void enter(Priority priority) throws StoreException {
         waiting.merge(priority, 1, Integer::sum);
         try {
-            while (closed || !limit.hasRoom() || isOutranked(priority)) {
+            while (closed || (priority != Priority.RELAY && (!limit.hasRoom() || isOutranked(priority)))) {
                 await(0);
             }
             limit.began();

@@ -20,6 +20,8 @@ public enum Lane {
     READ_AHEAD,
     /** Handovers for replicas. */
     REBUILD,
+    /** Uploads and loads of replication through the store. */
+    RELAY,
     /** What an operator asks for. */
     ADMIN
 }

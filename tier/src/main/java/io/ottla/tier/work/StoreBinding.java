@@ -38,7 +38,7 @@ public final class StoreBinding {
         this.stores = priority -> switch (priority) {
             case UPLOAD, OPERATOR, DELETION -> new PatientStore(stores.apply(priority), pause);
             // Their callers repeat them, and report the first failure.
-            case REBUILD, READ, READ_AHEAD -> stores.apply(priority);
+            case RELAY, REBUILD, READ, READ_AHEAD -> stores.apply(priority);
         };
         this.keys = keys;
         this.image = image;

@@ -38,6 +38,8 @@ public enum WarningKind {
     MEMORY,
     /** The store of tiered topics cannot be used, or a partition cannot copy to it, read from it or rebuild from it. */
     TIERED_STORAGE,
+    /** Topics that should replicate through the store replicate directly. */
+    STORE_REPLICATION,
     /** The fsyncs of a log directory are so slow that producers notice. */
     SLOW_FSYNC,
     /** A log, or the checkpoints of a directory, cannot be written to disk. */

@@ -81,6 +81,27 @@ class BalancerTest {
     }
 
     @Test
+    void pinnedLeadersGoToTheirRackAndTheBalancerLeavesThemThere() {
+        IntStream.rangeClosed(1, 6).forEach(id -> cluster.join(id, "zone-" + id % 3, 1_000 * GB));
+        cluster.create("orders", 60, 3, 1_000);
+        cluster.create("others", 60, 3, 1_000);
+        cluster.runUntilQuiet();
+
+        cluster.alter(ConfigResource.topic("orders"), "ottla.leader.rack", "zone-1");
+        cluster.runUntilQuiet();
+        long settled = cluster.image.sequenceNr();
+        cluster.run(3_700);
+
+        assertThat(cluster.sizes.keySet())
+                .filteredOn(id -> id.topic().equals("orders"))
+                .map(id -> cluster.partition(id).leader())
+                .containsOnly(1, 4);
+        assertThat(cluster.image.sequenceNr())
+                .as("changes after the cluster has settled")
+                .isEqualTo(settled);
+    }
+
+    @Test
     void anOperatorsSingleMoveDoesNotKeepLaterReplicasFromItsBroker() {
         cluster.join(1, 2, 3);
         cluster.create("logs", 90, 1, 1_000);

@@ -27,6 +27,24 @@ class ClusterSimulation {
         assertThat(acknowledged).as("records that the faults left room for").isPositive();
     }
 
+    @Test
+    void replicationThroughAFailingStoreKeepsAllInvariants() {
+        assertThat(Seeds.of(USUALLY / 6)
+                        .map(seed -> ClusterSimulator.runWithStore(
+                                seed, seed % 3 == 0 ? new TableWriters() : new PlainProducers(), false))
+                        .sum())
+                .as("reads from the store")
+                .isPositive();
+    }
+
+    @Test
+    void aFailingStoreAloneChangesNoPartition() {
+        Seeds.of(USUALLY / 30)
+                .forEach(seed -> assertThat(ClusterSimulator.runWithStore(seed, new PlainProducers(), true))
+                        .as("reads from the store")
+                        .isPositive());
+    }
+
     @ParameterizedTest
     @EnumSource(Rule.class)
     @Tag("long")

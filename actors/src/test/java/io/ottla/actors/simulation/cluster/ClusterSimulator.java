@@ -1,7 +1,10 @@
 package io.ottla.actors.simulation.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ottla.actors.controller.Controller;
+import io.ottla.actors.metadata.TopicsImage;
 import io.ottla.limits.level.Capability;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,7 @@ public final class ClusterSimulator {
     private final SimulatedWorld world;
     private final Workload workload;
     private final ClusterFaults faults;
+    private boolean storeAlone;
 
     private ClusterSimulator(long seed, Set<Rule> broken, Workload workload) {
         this.workload = workload;
@@ -42,6 +46,24 @@ public final class ClusterSimulator {
     static int run(long seed, Set<Rule> broken, Workload workload) {
         try {
             return new ClusterSimulator(seed, broken, workload).run();
+        } catch (RuntimeException | AssertionError e) {
+            throw new Failed(seed, e);
+        }
+    }
+
+    /**
+     * Runs a seed whose topic replicates through a store that fails. Returns how many reads the store has answered.
+     *
+     * @param storeAlone whether nothing else fails. No replica may then leave the ISR
+     */
+    public static long runWithStore(long seed, Workload workload, boolean storeAlone) {
+        try {
+            ClusterSimulator simulator = new ClusterSimulator(seed, Set.of(), workload);
+            SimulatedStore store = new SimulatedStore(simulator.world);
+            simulator.world.store = Optional.of(store);
+            simulator.storeAlone = storeAlone;
+            simulator.run();
+            return store.served();
         } catch (RuntimeException | AssertionError e) {
             throw new Failed(seed, e);
         }
@@ -75,8 +97,17 @@ public final class ClusterSimulator {
         createTopic();
         workload.begin(new SimulatedCluster(world));
         until(FAULTS_FROM_MS);
-        world.time.after(0, faults::next);
+        world.store.ifPresent(store -> store.failUntil(FAULTS_UNTIL_MS));
+        TopicsImage before = world.controller.committed().topics();
+        if (!storeAlone) {
+            world.time.after(0, faults::next);
+        }
         until(FAULTS_UNTIL_MS);
+        if (storeAlone) {
+            assertThat(world.controller.committed().topics().all())
+                    .as("R15: the partitions")
+                    .containsExactlyElementsOf(before.all());
+        }
         faults.makePeace();
         workload.peace();
         until(LEADERS_THERE_MS);
@@ -88,6 +119,7 @@ public final class ClusterSimulator {
         }
         wholeness.check();
         workload.check();
+        world.store.ifPresent(SimulatedStore::check);
         if (world.rules.switches()
                 && !world.rules.waitsForAllReplicas()
                 && world.controller.committed().allows(Capability.DURABLE_ELIGIBILITY)) {

@@ -86,6 +86,10 @@ final class HostedReplica implements SimulatedHost.Surroundings {
         return told != null && told.replicas().contains(nodeId);
     }
 
+    boolean isInSync(int nodeId) {
+        return told != null && told.isr().contains(nodeId);
+    }
+
     /** The metadata says this about the partition, and that so many replicas shall be in sync. */
     void decided(PartitionImage partition, int newMinInSync, boolean durable) {
         boolean leads = partition.leader() == node.id()

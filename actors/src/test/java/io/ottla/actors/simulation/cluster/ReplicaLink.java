@@ -8,8 +8,10 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.IsrChange;
+import io.ottla.actors.relay.Relay;
 import io.ottla.actors.simulation.SimulatedFeed;
 import io.ottla.storage.epoch.EpochEndOffset;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -88,6 +90,22 @@ final class ReplicaLink implements SimulatedFeed.Link {
                 arrival.run();
             }
         });
+    }
+
+    @Override
+    public Optional<Relay> relay() {
+        return world.store.map(store -> store.relayOf(node));
+    }
+
+    @Override
+    public Optional<Relay> relayOf(int leader) {
+        SimulatedNode there = world.node(leader);
+        return world.store
+                .filter(store -> store.isWanted()
+                        && there.replica(partition)
+                                .filter(replica -> replica.isInSync(node.id()))
+                                .isPresent())
+                .map(store -> store.relayOf(there));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.ottla.actors.simulation.SimulatedNetwork;
 import io.ottla.actors.simulation.SimulatedTime;
 import io.ottla.limits.level.Capability;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -31,6 +32,9 @@ final class SimulatedWorld {
     final Damages damages;
     final SimulationRules rules;
     final Operator operator;
+
+    /** Present if the topic may replicate through a store. */
+    Optional<SimulatedStore> store = Optional.empty();
 
     /** How many fetch sessions there have been. */
     long sessions;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @Tag("part:cluster")
 class RacksTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final String SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final int LEADERS = -1;
 
@@ -37,7 +37,7 @@ class RacksTest {
 
     @BeforeEach
     void start() {
-        OttlaCluster.Builder builder = OttlaCluster.builder().brokers(3).set("replica.selector.class", SELECTOR);
+        OttlaCluster.Builder builder = OttlaCluster.builder().brokers(3);
         IntStream.rangeClosed(1, 3).forEach(broker -> builder.set(broker, "broker.rack", rack(broker)));
         cluster = builder.start();
     }

@@ -13,11 +13,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The lines of {@code /metrics} of all running nodes. Labels are selected as {@code name=value}. */
-record ClusterScrape(List<String> lines) {
+public record ClusterScrape(List<String> lines) {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    static ClusterScrape of(OttlaCluster cluster) throws IOException, InterruptedException {
+    public static ClusterScrape of(OttlaCluster cluster) throws IOException, InterruptedException {
         List<String> lines = new ArrayList<>();
         for (int node = 1; node <= cluster.size(); node++) {
             if (cluster.isRunning(node)) {
@@ -40,7 +40,7 @@ record ClusterScrape(List<String> lines) {
                 .toList();
     }
 
-    long sum(String name, String... labels) {
+    public long sum(String name, String... labels) {
         return values(name, labels).stream().mapToLong(Long::longValue).sum();
     }
 }

@@ -26,8 +26,9 @@ public final class TopicSettings {
             "min.compaction.lag.ms",
             "max.message.bytes");
 
-    private static final Pattern LOCAL = Pattern.compile("min\\.insync\\.replicas|unclean\\.leader\\.election\\.enable"
-            + "|.*\\.throttled\\.replicas|remote\\..*|local\\.retention\\..*");
+    private static final Pattern LOCAL = Pattern.compile(
+            "min\\.insync\\.replicas|unclean\\.leader\\.election\\.enable"
+                    + "|ottla\\.replication\\.path|ottla\\.leader\\.rack|.*\\.throttled\\.replicas|remote\\..*|local\\.retention\\..*");
 
     private static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final String TIERED = "remote.storage.enable";

@@ -67,6 +67,8 @@ public enum HeapShare {
 
     /** Large records whose contract is being checked, and the decompressors of checks that wait for their next turn. */
     CONTRACT_CHECKS(Kind.WORK, 8),
+    /** The objects of replication through the store that leaders write, and again those that followers load. */
+    RELAY_OBJECTS(Kind.WORK, 16),
     /** Each cache of parsed schemas. */
     SCHEMA_CACHES(Kind.CACHE, 16),
     /** The manifests and summaries of tiered logs. */

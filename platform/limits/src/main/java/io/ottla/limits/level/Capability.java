@@ -26,7 +26,9 @@ public enum Capability {
     /** Records wait for their time in a topic of their own. Older versions would store them unchecked, and deliver none. */
     SCHEDULED_RECORDS(6),
     /** A queue keeps the order of keys, and its state has redriven jobs. Older versions keep no order, and cannot read that state. */
-    ORDERED_QUEUES(6);
+    ORDERED_QUEUES(6),
+    /** Topics replicate through the store, and pin their leaders to a rack. Older versions would take a pointer for an empty answer. */
+    RACK_PATHS(6);
 
     /** The level of a new cluster, and the highest that this version reads. */
     public static final int NEWEST_LEVEL = 6;

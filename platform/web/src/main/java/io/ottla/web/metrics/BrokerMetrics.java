@@ -33,6 +33,7 @@ public final class BrokerMetrics implements MultiCollector {
         new GroupFamilies(stats.groups(), limits, omissions).gather(families);
         new ShareFamilies(stats.shares(), limits, omissions).gather(families);
         stats.tier().ifPresent(tier -> new TierFamilies(tier, limits, omissions).gather(families));
+        stats.racks().ifPresent(racks -> racks.gather(families));
         new WarningFamilies(stats.trouble()).gather(families);
         omissions.gather(families);
         return families.all();

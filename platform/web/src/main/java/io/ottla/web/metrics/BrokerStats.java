@@ -72,6 +72,9 @@ public interface BrokerStats {
     /** Empty on a node without tiered storage. Does not block. */
     Optional<TierStats> tier();
 
+    /** Empty on a node without a rack. */
+    Optional<RackStats> racks();
+
     /** What fails or stands still on this node. */
     Trouble trouble();
 

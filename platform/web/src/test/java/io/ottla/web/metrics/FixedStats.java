@@ -157,6 +157,12 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
     }
 
     @Override
+    public Optional<RackStats> racks() {
+        return Optional.of(
+                new RackStats(Map.of("fallback", 1401L), Map.of("producers", 1402L), Map.of("put", 1403L), 1404, true));
+    }
+
+    @Override
     public Optional<TierStats> tier() {
         return Optional.of(new TierStats(
                 Map.of(

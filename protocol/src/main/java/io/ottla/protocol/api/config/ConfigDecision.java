@@ -3,6 +3,7 @@ package io.ottla.protocol.api.config;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.GroupSettings;
 import io.ottla.actors.config.LoggerLevels;
+import io.ottla.actors.config.RackSettings;
 import io.ottla.actors.config.alter.AlterationResult;
 import io.ottla.actors.config.alter.ConfigAlteration;
 import io.ottla.actors.config.alter.ConfigOperation;
@@ -83,6 +84,7 @@ final class ConfigDecision {
             Map<String, String> set = new HashMap<>();
             valid.changes().forEach((name, value) -> value.ifPresent(text -> set.put(name, text)));
             return ContractRules.findFault(image, resource.name(), set)
+                    .or(() -> RackSettings.findFault(image, resource.name(), set))
                     .<AlterationResult>map(words -> new AlterationResult.Refused(Errors.INVALID_CONFIG, words))
                     .or(() -> new TopicPolicy(image, settings)
                             .ofSettings(resource.name(), valid.changes())

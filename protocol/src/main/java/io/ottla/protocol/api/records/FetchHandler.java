@@ -37,8 +37,8 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
         this.traffic = traffic;
         int slots = broker.settings().get().getInt("max.incremental.fetch.session.cache.slots");
         this.sessions = new FetchSessions(slots, new SecureRandom()::nextInt);
-        this.reader = new PartitionReader(broker);
         this.replicas = new ReplicaFetches(broker, traffic);
+        this.reader = new PartitionReader(broker, replicas.near());
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.ottla.protocol.api.WrongLeader;
 import io.ottla.protocol.fetch.Consumer;
 import io.ottla.protocol.fetch.FetchContext;
 import io.ottla.protocol.fetch.FetchPosition;
+import io.ottla.protocol.fetch.NearReplicas;
 import io.ottla.protocol.fetch.PartitionRead;
 import io.ottla.protocol.fetch.PartitionReader;
 import io.ottla.protocol.fetch.ReadBudget;
@@ -225,6 +226,12 @@ final class PendingFetch {
     private void count(PartitionRead read) {
         if (read.data().errorCode() == Errors.NONE.code()) {
             traffic.fetched(read.topic(), read.bytes());
+            if (!consumer.rack().isEmpty()) {
+                traffic.racks()
+                        .consumed(
+                                !NearReplicas.isInRack(broker.metadata().image(), broker.nodeId(), consumer.rack()),
+                                read.bytes());
+            }
         } else if (broker.metadata().image().topics().topic(read.topic()).isPresent()) {
             traffic.fetchRefused(read.topic(), Errors.forCode(read.data().errorCode()));
         }

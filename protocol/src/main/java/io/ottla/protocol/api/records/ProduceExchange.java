@@ -16,6 +16,7 @@ import io.ottla.protocol.metrics.TrafficMetrics;
 import io.ottla.protocol.partition.LeaderHints;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -161,6 +162,7 @@ final class ProduceExchange {
         private final AtomicBoolean read = new AtomicBoolean();
         private @Nullable PartitionHandle replica;
         private int stallMark;
+        private boolean urgent;
         private volatile @Nullable Consumer<AppendReply> listener;
 
         Part(String topic, Uuid topicId, PartitionProduceData data) {
@@ -194,6 +196,12 @@ final class ProduceExchange {
             return !claimed.get();
         }
 
+        /** Its records must not wait for the store. */
+        void markUrgent() {
+            urgent = true;
+            Objects.requireNonNull(replica).markUrgent();
+        }
+
         /** The listener gets the answer, before the client does. */
         void whenAnswered(Consumer<AppendReply> answered) {
             listener = answered;
@@ -208,6 +216,7 @@ final class ProduceExchange {
         @Override
         public void stored() {
             if (read.compareAndSet(false, true)) {
+
                 unread.came();
             }
         }
@@ -239,6 +248,9 @@ final class ProduceExchange {
             if (answer instanceof AppendReply.Refused refused
                     && refused.error().exception() instanceof InvalidMetadataException) {
                 sequenced.ifPresent(this::noteRefusal);
+            }
+            if (urgent && answer instanceof AppendReply.Accepted accepted) {
+                Objects.requireNonNull(replica).markUrgentBelow(accepted.lastOffset() + 1);
             }
             claimed.set(true);
             if (outcome.compareAndSet(null, recordErrors.within(answer))) {

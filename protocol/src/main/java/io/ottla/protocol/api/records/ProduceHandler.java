@@ -73,6 +73,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     private final Replicas replicas;
     private final TransactionChecks checks;
     private final Contracts contracts;
+    private final UrgentRecords urgent;
 
     ProduceHandler(Broker broker, TrafficMetrics traffic, Contracts contracts) {
         this.contracts = contracts;
@@ -80,6 +81,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         this.traffic = traffic;
         this.replicas = new Replicas(broker.partitions());
         this.checks = new TransactionChecks(broker);
+        this.urgent = new UrgentRecords(broker);
     }
 
     @Override
@@ -93,6 +95,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         Access access = access(broker, context);
         Errors refusal = refusalOfAll(access, request);
         ProduceExchange exchange = new ProduceExchange(broker, traffic, context, request, reply);
+        UrgentRecords.Request appends = urgent.begin(context.connection(), image, request.acks());
         for (TopicProduceData topic : request.topicData()) {
             Optional<String> name = nameOf(image, context.version(), topic);
             ProduceExchange.TopicPart part = exchange.addTopic(topic, name.orElse(""));
@@ -107,10 +110,11 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                 } else if (request.acks() < -1 || request.acks() > 1) {
                     target.complete(AppendReply.Refused.of(Errors.INVALID_REQUIRED_ACKS));
                 } else {
-                    tryToAppend(context, request, image, target, partition.records());
+                    tryToAppend(context, request, image, target, partition.records(), appends);
                 }
             }
         }
+        appends.end();
         exchange.allSent();
     }
 
@@ -133,9 +137,10 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
             ProduceRequestData request,
             MetadataImage image,
             ProduceExchange.Part target,
-            BaseRecords records) {
+            BaseRecords records,
+            UrgentRecords.Request appends) {
         try {
-            append(context, request, image, target, records);
+            append(context, request, image, target, records, appends);
         } catch (RuntimeException failure) {
             LOG.error(
                     "appending failed partition={}-{} connection={}",
@@ -152,7 +157,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
             ProduceRequestData request,
             MetadataImage image,
             ProduceExchange.Part target,
-            BaseRecords records) {
+            BaseRecords records,
+            UrgentRecords.Request appends) {
         Optional<TopicImage> topic = image.topics().topic(target.topic());
         if (topic.flatMap(known -> known.partition(target.partition())).isEmpty()) {
             target.complete(AppendReply.Refused.of(Errors.UNKNOWN_TOPIC_OR_PARTITION));
@@ -169,6 +175,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         } else if (handle.isEmpty() || handle.get().sendsClientsAway()) {
             target.complete(AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
         } else if (target.goesTo(handle.get())) {
+            appends.add(handle.get(), target);
             MemoryRecords batches = (MemoryRecords) records;
             TransactionCheck check =
                     startsTransactional(batches) ? check(context.version(), request, target, batches) : null;

@@ -125,6 +125,7 @@ final class ReplicaFetch {
         return limits.maxWaitMs() <= 0
                 || found.isUrgent()
                 || session.hasPassedOver()
+                || found.storedBytes() > 0
                 || (bytes > 0 && bytes >= limits.minBytes())
                 || (watermarksAtOnce && !found.isEmpty());
     }
@@ -132,7 +133,7 @@ final class ReplicaFetch {
     private void answer() {
         close();
         List<PartitionRead> news = found.reads();
-        session.tell(news);
+        session.tell(news, traffic.racks());
         reader.sent(session, news);
         for (int i = 0; i < news.size(); i++) {
             traffic.replicated(news.get(i).bytes());

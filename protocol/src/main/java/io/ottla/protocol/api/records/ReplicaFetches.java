@@ -76,6 +76,11 @@ final class ReplicaFetches {
         }
     }
 
+    /** Followers hear of a watermark at once while it sends consumers to them. */
+    NearReplicas near() {
+        return near;
+    }
+
     /** Handles one fetch. */
     void handle(RequestContext context, FetchRequestData request, Reply<FetchResponseData> reply) {
         if (!FollowerAccess.allows(broker, context.caller(), FetchRequest.replicaId(request))) {

@@ -2,6 +2,7 @@ package io.ottla.protocol.api.topic;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
+import io.ottla.actors.config.RackSettings;
 import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.controller.Controller.NewTopic;
@@ -171,7 +172,8 @@ public final class TopicCreations {
         Optional<String> wrong = TopicSettings.findFault(configs)
                 .or(() -> TierSettings.findFault(
                         Map.of(), configs, cluster.broker().settings().get()))
-                .or(() -> ContractRules.findFault(cluster.image(), wanted.name(), configs));
+                .or(() -> ContractRules.findFault(cluster.image(), wanted.name(), configs))
+                .or(() -> RackSettings.findFault(cluster.image(), wanted.name(), configs));
         if (wrong.isPresent()) {
             refuse(wanted.name(), Errors.INVALID_CONFIG, wrong.get());
             return;

@@ -382,7 +382,7 @@ class ReplicaFetchesTest extends ReplicaFetchesFixture {
 
     private PartitionRead consume(String rack) {
         FetchKey key = new FetchKey(TestBroker.ORDERS_ID, "", 0);
-        PartitionRead read = new PartitionReader(cluster.broker())
+        PartitionRead read = new PartitionReader(cluster.broker(), fetches.near())
                 .read(
                         new Consumer(new Access(Authorizer.ALLOW_ALL, caller(), "Fetch"), false, true, rack, false),
                         new FetchPosition(key, 0, 1000, -1, -1),

@@ -1,5 +1,6 @@
 package io.ottla.actors.controller.state.balance;
 
+import io.ottla.actors.metadata.LeaderRack;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -53,7 +54,9 @@ final class LeaderGoal {
             return;
         }
         for (PartitionModel partition : plan.cluster.partitions) {
-            if (partition.free && partition.replicas.size() > 1) {
+            if (partition.free
+                    && partition.replicas.size() > 1
+                    && LeaderRack.of(plan.cluster.image, partition.topic.name()).isEmpty()) {
                 for (ReplicaModel follower : partition.replicas.subList(1, partition.replicas.size())) {
                     Handover handover = handover(partition.replicas.get(0).broker, follower.broker);
                     handover.firsts.add(partition.replicas.get(0));

@@ -14,6 +14,7 @@ public final class Upkeep {
     private final UpkeepSettings settings;
     private final PartitionRules defaults;
     private final LeaderBalance balance;
+    private final PinnedLeaders pinned;
     private final StoreHandOver handOver = new StoreHandOver();
     private MetadataImage settled = MetadataImage.EMPTY;
     private Optional<Long> lastBalanceMs = Optional.empty();
@@ -22,6 +23,7 @@ public final class Upkeep {
         this.settings = settings;
         this.defaults = defaults;
         balance = new LeaderBalance(defaults);
+        pinned = new PinnedLeaders(defaults);
     }
 
     /**
@@ -32,6 +34,7 @@ public final class Upkeep {
     public List<MetadataEvent> tend(MetadataImage image, long nowMs) {
         List<MetadataEvent> events = new ArrayList<>(settleEligible(image));
         events.addAll(handOver.round(MetadataReplay.replay(image, events), defaults, nowMs));
+        events.addAll(pinned.round(MetadataReplay.replay(image, events)));
         if (settings.balanceLeaders() && isTimeToBalance(nowMs)) {
             events.addAll(balance.round(MetadataReplay.replay(image, events)));
         }
