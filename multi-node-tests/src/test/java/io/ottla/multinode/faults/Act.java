@@ -78,6 +78,9 @@ enum Act {
 
     STOP_STORE(scripted(StoreActs::stop), Need.STORE),
     CUT_STORE(scripted(StoreActs::cut), Need.STORE, Need.NETWORK, Need.RAISED_LEVEL),
+    HANG_OBJECTS(scripted(RelayActs::hang), Need.STORE, Need.RAISED_LEVEL),
+    LOSE_OBJECTS(scripted(RelayActs::lose), Need.STORE, Need.RAISED_LEVEL),
+    DAMAGE_OBJECTS(scripted(RelayActs::damage), Need.STORE, Need.RAISED_LEVEL),
     ELECT_UNCLEANLY(scripted(StoreActs::electUncleanly), Need.STORE),
     RESTORE_IN_PLACE(scripted(StoreActs::restoreInPlace), Need.STORE, Need.RAISED_LEVEL),
 

@@ -24,6 +24,9 @@ enum Loads {
             Workload.replicated(stage.cluster(), topic, stage.nodes().size(), traffic(stage, false))),
     COMPACTED((stage, topic) -> new Upserts(stage.cluster(), topic, traffic(stage, false))),
     TIERED((stage, topic) -> Workload.tiered(stage.cluster(), topic, 3, traffic(stage, true))),
+    /** Like {@link #RECORDS}. The nodes' default has this topic and those of all other loads replicate through the store. */
+    RELAYED((stage, topic) ->
+            Workload.replicated(stage.cluster(), topic, stage.nodes().size(), traffic(stage, true))),
     BALANCER((stage, topic) -> new BalancerLoad(stage.cluster(), topic)),
     QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, traffic(stage, false))),
     ORDERED((stage, topic) -> new OrderedQueueLoad(stage.cluster(), topic, traffic(stage, false))),

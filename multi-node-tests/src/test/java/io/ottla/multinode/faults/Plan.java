@@ -147,7 +147,9 @@ record Plan(int nodes, boolean secured, boolean mixed, boolean eased, List<Chapt
     }
 
     boolean needsStore() {
-        return has(Loads.TIERED) || acts().anyMatch(act -> act.needs().contains(Act.Need.STORE));
+        return has(Loads.TIERED)
+                || has(Loads.RELAYED)
+                || acts().anyMatch(act -> act.needs().contains(Act.Need.STORE));
     }
 
     /** The last release has no backup. */

@@ -13,6 +13,7 @@ import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Place;
 import io.ottla.multinode.harness.S3Server;
 import io.ottla.multinode.harness.Site;
+import io.ottla.multinode.harness.StoreProxy;
 import io.ottla.multinode.harness.TlsPorts;
 import io.ottla.multinode.harness.Version;
 import io.ottla.multinode.workload.BalancerLoad;
@@ -53,6 +54,8 @@ final class Stage implements AutoCloseable {
     private final List<Site> sites;
     private final Deque<Site> vacant;
     private Optional<S3Server> store = Optional.empty();
+    private Optional<StoreProxy> proxy = Optional.empty();
+    private String storeAddress = "";
     private Optional<UnequalNodes> unequal = Optional.empty();
     private boolean hasBackup;
     private Optional<ClusterOfProcesses> cluster = Optional.empty();
@@ -109,10 +112,12 @@ final class Stage implements AutoCloseable {
                 .with("log.initial.task.delay.ms", "0")
                 .with("log.retention.check.interval.ms", "1000")
                 .with("log.cleaner.backoff.ms", "1000")
+                .with(plan.has(Loads.RELAYED) ? Map.of("ottla.replication.path", "store") : Map.of())
                 .with(plan.has(Loads.BALANCER) ? BalancerLoad.SETTINGS : Map.of())
                 .renamed(folder.getFileName() + "-node");
         if (plan.needsStore()) {
-            store = ifPossible(Act.Need.STORE, this::startStore);
+            store = ifPossible(
+                    Act.Need.STORE, () -> startStore(plan.has(Act.LOSE_OBJECTS) || plan.has(Act.DAMAGE_OBJECTS)));
             settings = withStore(settings);
         }
         hasBackup = plan.hasBackup();
@@ -180,11 +185,14 @@ final class Stage implements AutoCloseable {
         lacks.remove(Act.Need.RAISED_LEVEL);
     }
 
-    private S3Server startStore() {
-        String address = network.map(own -> own.host(NodeNetwork.TEST_HOST) + ":" + NodeNetwork.STORE_PORT)
+    private S3Server startStore(boolean behindProxy) {
+        storeAddress = network.map(own -> own.host(NodeNetwork.TEST_HOST) + ":" + NodeNetwork.STORE_PORT)
                 .orElseGet(() -> FreePorts.addresses(1).get(0));
         try {
-            return new S3Server(S3Server.Program.MINIO, folder.resolve("minio"), address);
+            String address = behindProxy ? FreePorts.addresses(1).get(0) : storeAddress;
+            S3Server server = new S3Server(S3Server.Program.MINIO, folder.resolve("minio"), address);
+            proxy = behindProxy ? Optional.of(new StoreProxy(storeAddress, address)) : Optional.empty();
+            return server;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -197,7 +205,7 @@ final class Stage implements AutoCloseable {
                 .entrySet()) {
             tiered = tiered.with(setting.getKey(), setting.getValue());
         }
-        return tiered;
+        return proxy.isPresent() ? tiered.with("ottla.tier.s3.endpoint", "http://" + storeAddress) : tiered;
     }
 
     /** By how much each load of an eased run slows down, so that all of them leave the nodes time to start. */
@@ -212,6 +220,10 @@ final class Stage implements AutoCloseable {
 
     S3Server store() {
         return store.orElseThrow();
+    }
+
+    StoreProxy proxy() {
+        return proxy.orElseThrow();
     }
 
     /** One of three. */
@@ -274,6 +286,7 @@ final class Stage implements AutoCloseable {
     public void close() {
         cluster.ifPresent(ClusterOfProcesses::close);
         store.ifPresent(S3Server::close);
+        proxy.ifPresent(StoreProxy::close);
         unequal.ifPresent(UnequalNodes::close);
         sites.forEach(site -> TlsPorts.use(site, Map.of()));
         network.ifPresent(NodeNetwork::close);
