@@ -16,6 +16,7 @@ import io.ottla.benchmarks.broker.StartUp;
 import io.ottla.benchmarks.broker.Tiered;
 import io.ottla.benchmarks.broker.Transactions;
 import io.ottla.benchmarks.broker.WarmBenchmarks;
+import io.ottla.benchmarks.broker.Zones;
 import io.ottla.benchmarks.ceilings.Ceilings;
 import io.ottla.benchmarks.connect.ConnectBench;
 import io.ottla.benchmarks.console.ConsoleBench;
@@ -62,6 +63,7 @@ final class Catalogue implements Iterable<String> {
         ALL.put("queues", Queues::measure);
         ALL.put("tiered", Tiered::measure);
         ALL.put("backup", BackupCost::measure);
+        ALL.put("zones", Zones::measure);
         ALL.put("rebalances", Rebalances::measure);
         ALL.put("idle-groups", GroupLoad::compare);
         ALL.put("compaction", Compaction::measure);

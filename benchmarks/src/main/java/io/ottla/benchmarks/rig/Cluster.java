@@ -48,6 +48,7 @@ public abstract class Cluster implements AutoCloseable {
     private final Map<String, String> variables = new HashMap<>();
 
     private boolean prepared;
+    private boolean racks;
 
     Cluster(String product, Place place, int size) {
         this.product = product;
@@ -64,6 +65,16 @@ public abstract class Cluster implements AutoCloseable {
     public Cluster with(String... more) {
         settings.addAll(List.of(more));
         return this;
+    }
+
+    /** Gives each node of Ottla a rack of its own. */
+    public Cluster withRacks() {
+        racks = true;
+        return this;
+    }
+
+    boolean hasRacks() {
+        return racks;
     }
 
     /** Adds a variable to the environment of the nodes. */

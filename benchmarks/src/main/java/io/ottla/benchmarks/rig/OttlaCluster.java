@@ -42,6 +42,9 @@ final class OttlaCluster extends Cluster {
                 address(node),
                 "--http",
                 http(node).getAuthority()));
+        if (hasRacks()) {
+            command.addAll(List.of("--rack", "rack-" + node));
+        }
         settings().forEach(setting -> command.addAll(List.of("--set", setting)));
         return Child.start(log(node), variables(), command);
     }
