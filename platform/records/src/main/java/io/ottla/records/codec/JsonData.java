@@ -12,6 +12,7 @@ import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -42,6 +43,8 @@ public final class JsonData {
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
+
+    private static final ObjectReader STRICT = MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
     private JsonData() {}
 
@@ -106,9 +109,7 @@ public final class JsonData {
      */
     public static JsonNode require(String text) {
         try {
-            JsonNode node = MAPPER.readTree(new SignedZeros(MAPPER.reader()
-                    .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .createParser(text)));
+            JsonNode node = MAPPER.readTree(new SignedZeros(STRICT.createParser(text)));
             if (node == null) {
                 throw new UnfitData("the text is empty, but must be JSON");
             }
@@ -155,6 +156,12 @@ public final class JsonData {
     private static final class SignedZeros extends JsonParserDelegate {
         SignedZeros(JsonParser source) {
             super(source);
+        }
+
+        /** The delegate's own method is quicker than the inherited one. */
+        @Override
+        public String nextFieldName() throws IOException {
+            return delegate.nextFieldName();
         }
 
         @Override

@@ -87,28 +87,30 @@ final class ReplayOptions {
     private static byte @Nullable [] data(JsonNode line, String part, byte @Nullable [] written, boolean forSchema) {
         JsonNode decoded = line.path("decoded").path(part);
         JsonNode decoding = line.path("decoding").path(part);
-        boolean isData = decoding.path("format").asText().startsWith("json") || LineEdits.isDecodedEdited(line, part);
-        if (forSchema && !isData && wasUndecoded(decoding)) {
+        if (!forSchema) {
+            return written;
+        }
+        if (wasUndecoded(decoding)
+                && !decoding.path("format").asText().startsWith("json")
+                && !LineEdits.isDecodedEdited(line, part)) {
             throw new UnfitData("the " + part
                     + " has no data for a schema, because it could not be decoded; put the right data into decoded."
                     + part);
         }
-        if (forSchema && !decoded.isNull()) {
+        if (!decoded.isNull()) {
             Correction.requireWhole(decoding.path("omitted").textValue());
         }
-        if (forSchema && decoding.has("contexts")) {
+        if (decoding.has("contexts")) {
             throw new UnfitData(
                     "the schema of the " + part + " is a guess; print the records again with 'tail --context'");
         }
-        if (forSchema && decoding.hasNonNull("guess")) {
+        if (decoding.hasNonNull("guess")) {
             String format = decoding.path("format").asText();
             throw new UnfitData("reading the " + part + " as " + format + " is a guess, and a guess is not encoded;"
                     + " print the records again with 'tail --" + part + "-as schema'"
                     + (decoding.has("schemaId") ? "" : " or 'tail --" + part + "-as " + format + "'"));
         }
         boolean editedNull = decoding.isNull() && !decoded.isNull();
-        return forSchema && (written != null || editedNull) && !decoded.isMissingNode()
-                ? JsonData.bytes(decoded)
-                : written;
+        return (written != null || editedNull) && !decoded.isMissingNode() ? JsonData.bytes(decoded) : written;
     }
 }
