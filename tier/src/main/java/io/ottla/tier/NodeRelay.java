@@ -17,6 +17,7 @@ import java.security.SecureRandom;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Gives a node's {@link Relay} its threads, its time and its store, and reports its fallback. It has no thread until a topic needs it. */
 final class NodeRelay implements RelayHost, AutoCloseable {
@@ -25,12 +26,12 @@ final class NodeRelay implements RelayHost, AutoCloseable {
 
     private final OutboundContext node;
     private final RelayStore store;
-    private final Lanes lanes;
+    private final Supplier<Lanes> lanes;
 
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().name("tier-relay-timer").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
 
-    NodeRelay(OutboundContext node, RelayStore store, Lanes lanes) {
+    NodeRelay(OutboundContext node, RelayStore store, Supplier<Lanes> lanes) {
         this.node = node;
         this.store = store;
         this.lanes = lanes;
@@ -97,7 +98,7 @@ final class NodeRelay implements RelayHost, AutoCloseable {
 
     @Override
     public void runBlocking(Runnable job) {
-        lanes.execute(Lane.RELAY, job);
+        lanes.get().execute(Lane.RELAY, job);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.ottla.storage.RemoteLog;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.work.BackupSettings;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -23,10 +24,10 @@ public final class Tiers implements Tiering, AutoCloseable {
     private final CoordinationContext node;
     private final Path dataDir;
     private final StoreUrl.S3 s3;
-    private final Lanes lanes;
     private final NodeRelay relayHost;
     private final Relay relay;
     private volatile @Nullable TierNode running;
+    private volatile @Nullable Lanes lanes;
     private boolean closed;
 
     /** For a node whose cache lies in this folder unless its settings name another. */
@@ -34,10 +35,9 @@ public final class Tiers implements Tiering, AutoCloseable {
         this.node = node;
         this.dataDir = dataDir;
         this.s3 = s3;
-        this.lanes = new Lanes(node.node().settings());
         RelayFolder folder = new RelayFolder(
                 () -> Optional.ofNullable(running), new Keys(node.node().clusterId()));
-        this.relayHost = new NodeRelay(node.node(), folder, lanes);
+        this.relayHost = new NodeRelay(node.node(), folder, this::lanes);
         this.relay = relayHost.create();
         node.partitions().setRelay(relay);
     }
@@ -68,6 +68,18 @@ public final class Tiers implements Tiering, AutoCloseable {
         return node.node().settings().get();
     }
 
+    private Lanes lanes() {
+        Lanes known = lanes;
+        return known != null ? known : createLanesOnce();
+    }
+
+    private synchronized Lanes createLanesOnce() {
+        Lanes created =
+                Objects.requireNonNullElseGet(lanes, () -> new Lanes(node.node().settings()));
+        lanes = created;
+        return created;
+    }
+
     private TierNode started() {
         TierNode known = running;
         return known != null ? known : startOnce();
@@ -76,7 +88,7 @@ public final class Tiers implements Tiering, AutoCloseable {
     private synchronized TierNode startOnce() {
         TierNode parts = running;
         if (parts == null) {
-            parts = new TierNode(node, () -> StoreUrl.open(settings(), s3), dataDir, lanes);
+            parts = new TierNode(node, () -> StoreUrl.open(settings(), s3), dataDir, lanes());
             running = parts;
             relay.start();
             if (closed) {
@@ -130,6 +142,8 @@ public final class Tiers implements Tiering, AutoCloseable {
     public synchronized void close() {
         closed = true;
         relayHost.close();
-        Optional.ofNullable(running).ifPresentOrElse(TierNode::close, lanes::close);
+        Optional.ofNullable(running)
+                .ifPresentOrElse(
+                        TierNode::close, () -> Optional.ofNullable(lanes).ifPresent(Lanes::close));
     }
 }
