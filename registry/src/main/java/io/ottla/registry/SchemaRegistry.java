@@ -24,7 +24,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -143,7 +142,7 @@ public final class SchemaRegistry implements AutoCloseable {
         }
         return begun().upToDate()
                 .thenCompose(image ->
-                        examinations.hold(subject.qualified(), ForkJoinPool.commonPool(), () -> ask(question, image)));
+                        examinations.hold(subject.qualified(), Thread::startVirtualThread, () -> ask(question, image)));
     }
 
     /**

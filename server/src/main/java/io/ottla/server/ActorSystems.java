@@ -22,6 +22,7 @@ import io.ottla.server.lifecycle.Awaits;
 import io.ottla.server.lifecycle.StartFailure;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.server.security.NodeHandshakes;
+import io.ottla.web.AkkaStages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -113,7 +114,7 @@ final class ActorSystems {
      */
     static CompletionStage<?> whenTerminated(ActorSystem<?> system, Duration patience) {
         CompletableFuture<Object> terminated = new CompletableFuture<>();
-        system.getWhenTerminated().thenAccept(terminated::complete);
+        AkkaStages.inPlace(system.getWhenTerminated()).thenAccept(terminated::complete);
         Runnable giveUp = () -> terminated.completeExceptionally(
                 new IllegalStateException("the actor system does not finish its termination"));
         CoordinatedShutdown.get(system)

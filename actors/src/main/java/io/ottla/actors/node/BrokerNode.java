@@ -350,7 +350,9 @@ public final class BrokerNode<C extends Coordination> {
                 done.completeExceptionally(endedFirst(ended.path() + " has failed"));
             }
         });
-        system.getWhenTerminated().thenRun(() -> done.completeExceptionally(endedFirst("its actor system has ended")));
+        system.getWhenTerminated()
+                .thenRunAsync(
+                        () -> done.completeExceptionally(endedFirst("its actor system has ended")), Runnable::run);
         actor.tell(new NodeActor.ShutDown(keepers.stop(), done::complete));
         return done;
     }

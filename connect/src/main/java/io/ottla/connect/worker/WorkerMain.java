@@ -37,7 +37,7 @@ public final class WorkerMain {
         void stop() {
             system.tell(new Supervisor.Shutdown());
             system.getWhenTerminated()
-                    .thenApply(done -> true)
+                    .thenApplyAsync(done -> true, Runnable::run)
                     .toCompletableFuture()
                     .completeOnTimeout(false, stopTimeoutMs + EXIT_MARGIN_MS, TimeUnit.MILLISECONDS)
                     .join();

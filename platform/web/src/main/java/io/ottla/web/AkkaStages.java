@@ -5,8 +5,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Avoids a thread switch in callbacks of Akka's stages. A stage converted from a Scala future runs callbacks on Java's
- * common pool. If that pool has fewer than two threads, as on two cores, each callback starts a new thread, which costs
- * more than the rest of the request.
+ * common pool. On two cores that pool has one thread, which any other code in the JVM may block.
  */
 public final class AkkaStages {
     private AkkaStages() {}

@@ -97,15 +97,15 @@ final class BoundedHttp {
 
         /** Stops listening, and closes each connection after its response, at the latest after this time. */
         CompletionStage<?> terminate(Duration limit) {
-            return FutureConverters.asJava(port.unbind())
-                    .thenCompose(unbound -> FutureConverters.asJava(
-                            connections.terminate(DurationConverters.toScala(limit), system.dispatcher())));
+            return AkkaStages.inPlace(FutureConverters.asJava(port.unbind()))
+                    .thenCompose(unbound -> AkkaStages.inPlace(FutureConverters.asJava(
+                            connections.terminate(DurationConverters.toScala(limit), system.dispatcher()))));
         }
     }
 
     /** Listens on the address. Connections beyond the settings' maximum wait in the kernel's backlog. */
     CompletionStage<Binding> bind(String host, int port) {
-        return FutureConverters.asJava(Tcp.get(system)
+        return AkkaStages.inPlace(FutureConverters.asJava(Tcp.get(system)
                         .bind(
                                 host,
                                 port,
@@ -116,7 +116,7 @@ final class BoundedHttp {
                         .asJava()
                         .mapAsyncUnordered(settings.maxConnections(), this::serve)
                         .to(Sink.ignore())
-                        .run(system))
+                        .run(system)))
                 .thenApply(Binding::new);
     }
 

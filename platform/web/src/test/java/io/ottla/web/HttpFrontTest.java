@@ -25,6 +25,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -205,6 +209,33 @@ class HttpFrontTest {
                     .isInstanceOf(UncheckedIOException.class)
                     .hasMessageContaining("127.0.0.1:" + taken)
                     .hasMessageContaining("already in use");
+        }
+    }
+
+    /** A test that uses the testkit may keep the pool's only thread. */
+    @Test
+    void startsAndStopsWhileTheCommonPoolIsBlocked() throws Exception {
+        int threads = ForkJoinPool.getCommonPoolParallelism();
+        CountDownLatch blocked = new CountDownLatch(threads);
+        Semaphore free = new Semaphore(0);
+        try (RunningFront running = RunningFront.serving(HELLO)) {
+            try {
+                for (int thread = 0; thread < threads; thread++) {
+                    ForkJoinPool.commonPool().execute(() -> {
+                        blocked.countDown();
+                        free.acquireUninterruptibly();
+                    });
+                }
+                blocked.await();
+
+                HttpFront front = HttpFront.start(running.system(), "127.0.0.1", 0, List.of(HELLO))
+                        .toCompletableFuture()
+                        .get(30, TimeUnit.SECONDS);
+
+                assertThat(front.stop()).succeedsWithin(Duration.ofSeconds(30));
+            } finally {
+                free.release(threads);
+            }
         }
     }
 
