@@ -10,6 +10,7 @@ import io.ottla.connect.pipeline.RecordWriter;
 import io.ottla.connect.task.PluginTimer;
 import io.ottla.connect.task.TaskMeter.Measure;
 import io.ottla.connect.task.TaskScope;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -186,8 +188,32 @@ final class AtLeastOnce implements Delivery {
     public void finish(boolean clean) {
         committer.shutdown();
         // Half of the time is left for the commit and the plugin's stop.
-        producer.close(scope.worker().commitTimeout().dividedBy(2));
-        commit();
+        long untilMs = PluginTimer.nowMs() + scope.worker().commitTimeout().toMillis() / 2;
+        try {
+            if (clean) {
+                settle(untilMs);
+            }
+        } finally {
+            producer.close(Duration.ofMillis(Math.max(0, untilMs - PluginTimer.nowMs())));
+            commit();
+        }
+    }
+
+    /** A refused record holds the offset back, so the next run would repeat all that were written after it. */
+    private void settle(long untilMs) {
+        try {
+            while (PluginTimer.nowMs() < untilMs && !scope.control().isAbandoned()) {
+                if (inFlight.count() > 0) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+                } else if (refusals.isEmpty() && bystanders.isEmpty()) {
+                    return;
+                } else {
+                    handleRefusals();
+                }
+            }
+        } catch (ConnectException e) {
+            log.warn("task {} stops before a record that has failed: {}", scope.spec(), e.getMessage());
+        }
     }
 
     private synchronized void commit() {

@@ -26,7 +26,7 @@ class StopUnderContractIT {
     private static final int LINES = 200_000;
 
     @Test
-    void theSourceRepeatsNoRecord(@TempDir Path dir) throws IOException {
+    void theSourceRepeatsAtMostItsLastRecord(@TempDir Path dir) throws IOException {
         NodeSettings settings = NodeSettings.named("stop-under-contract")
                 .with("ottla.connect.value.converter", "org.apache.kafka.connect.storage.StringConverter");
         try (OttlaProcess node = OttlaProcess.start(settings)) {
@@ -57,7 +57,8 @@ class StopUnderContractIT {
                     .until(() -> JavaClients.ends(node.bootstrap(), "lines").get(partition) >= LINES);
             api.stop("lines");
             List<String> stored = copy.values();
-            assertThat(stored.size()).isEqualTo(LINES);
+            // No poll has shown whether further records share the offset of the last one.
+            assertThat(stored.size()).isBetween(LINES, LINES + 1);
             assertThat(Set.copyOf(stored).equals(Set.copyOf(good))).isTrue();
             node.closeAndForget();
         }
