@@ -88,7 +88,10 @@ record ExpandingSchemas(String bootstrap, HttpUser mallory, HttpUser alice) {
                 .toList();
 
         assertThat(alice.call("POST", "$C/topics/orders/records", "{}").body()).contains("\"error_code\":200");
-        assertThat(all).allSatisfy(one -> assertThat(one.join().body()).contains("400", "steps"));
+        assertThat(all)
+                .allSatisfy(one -> assertThat(one.join().body())
+                        .contains("400")
+                        .containsAnyOf("steps", "a pattern takes more than"));
     }
 
     private void refersToOneSchemaUnderManyNames() {
