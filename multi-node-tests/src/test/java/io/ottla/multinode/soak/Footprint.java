@@ -19,6 +19,13 @@ final class Footprint {
     private static final long KIB = 1 << 10;
     private static final long MIB = 1 << 20;
     private static final long FLUSH_THREADS = 64;
+
+    /** The table of clients keeps an idle one for longer than a run lasts. So it must keep its bound, with a shared row for each port. */
+    private static final long CLIENT_ROWS = 500 + 2;
+
+    private static final String CLIENT_SERIES = "ottla_client_";
+    private static final Pattern CLIENT_TABLE =
+            Pattern.compile(".*\\.(ClientKey|ClientLoad\\$Counts|ClientLoads\\$Row.*)");
     private static final Pattern OBJECTS = Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +(\\S+)");
     private static final Pattern LIVE_BYTES = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
     private static final Pattern DIRECT_BYTES =
@@ -43,10 +50,18 @@ final class Footprint {
         figures.put(new Figure(name + " direct memory", 5, 4 * MIB), find(DIRECT_BYTES, metrics));
         addThreads(name, node);
         figures.put(new Figure(name + " open files", 0, 30), node.openFiles());
-        figures.put(new Figure(name + " metric series", 0, 30), metrics.lines().count());
+        figures.put(
+                new Figure(name + " metric series", 0, 30),
+                metrics.lines().filter(line -> !line.startsWith(CLIENT_SERIES)).count());
+        assertThat(metrics.lines()
+                        .filter(line -> line.startsWith(CLIENT_SERIES + "received_bytes_total"))
+                        .count())
+                .as(name + " clients with series of their own")
+                .isBetween(1L, CLIENT_ROWS);
         OBJECTS.matcher(histogram)
                 .results()
-                .filter(line -> line.group(2).startsWith("io.ottla."))
+                .filter(line -> line.group(2).startsWith("io.ottla.")
+                        && !CLIENT_TABLE.matcher(line.group(2)).matches())
                 .forEach(line -> objects.merge(
                         new Figure(name + " " + line.group(2), 10, 100), Long.valueOf(line.group(1)), Long::sum));
         List<Path> files = Folders.files(node.data());

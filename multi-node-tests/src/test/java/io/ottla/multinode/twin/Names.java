@@ -21,6 +21,7 @@ final class Names {
     private final Map<String, Uuid> topicIds = new HashMap<>();
     private final Map<String, String> memberIds = new HashMap<>();
     private final Map<Writer, Long> producerIds = new EnumMap<>(Writer.class);
+    private final Map<Long, String> producerNames = new HashMap<>();
     private final Map<TopicPartition, List<Integer>> epochs = new HashMap<>();
 
     /** Names for a run whose generated timestamps all lie before {@code startMs}. */
@@ -51,6 +52,7 @@ final class Names {
 
     void producerStarted(Writer writer, long producerId) {
         producerIds.put(writer, producerId);
+        producerNames.putIfAbsent(producerId, writer + " " + producerNames.size());
     }
 
     long producerId(Writer writer) {
@@ -76,11 +78,7 @@ final class Names {
     }
 
     String ofProducer(long producerId) {
-        return producerIds.entrySet().stream()
-                .filter(entry -> entry.getValue() == producerId)
-                .map(entry -> entry.getKey().name())
-                .findFirst()
-                .orElse(String.valueOf(producerId));
+        return producerNames.getOrDefault(producerId, String.valueOf(producerId));
     }
 
     String ofEpoch(TopicPartition partition, int epoch) {

@@ -17,7 +17,12 @@ final class Producer {
     record Sent(Batch batch, int sequence) {}
 
     final Writer writer;
-    final @Nullable String transactionalId;
+
+    @Nullable
+    String transactionalId;
+
+    /** Whether the brokers have restarted since it first used that id. */
+    boolean outlastedBrokers;
 
     /** Whether a transaction may be open. */
     boolean inTransaction;
@@ -33,6 +38,14 @@ final class Producer {
 
     short epoch() {
         return epoch;
+    }
+
+    /** Goes on under a transactional id that the brokers do not know. */
+    void takeNewId() {
+        transactionalId += "+";
+        outlastedBrokers = false;
+        sequences.clear();
+        sent.clear();
     }
 
     /** Sequence numbers start at 0 in a new epoch. */
@@ -63,6 +76,7 @@ final class Producer {
 
     /** A snapshot of producer state holds only the last batch. */
     void brokersRestarted() {
+        outlastedBrokers = true;
         sent.values().forEach(last -> keep(last, 1));
     }
 

@@ -55,11 +55,22 @@ final class Producers {
     void restart(Writer writer) {
         Producer producer = get(writer);
         if (writer.isTransactional()) {
+            if (producer.outlastedBrokers) {
+                leaveId(producer);
+            }
             init(producer);
             ended(producer);
         } else {
             producer.enter((short) (producer.epoch() + 1));
         }
+    }
+
+    /** After its own start, Ottla gives a known transactional id a new producer id, and Kafka a new epoch. A new id gets the same from both. */
+    private void leaveId(Producer producer) {
+        if (producer.inTransaction) {
+            end(producer.writer, false);
+        }
+        producer.takeNewId();
     }
 
     private void init(Producer producer) {
@@ -142,7 +153,7 @@ final class Producers {
 
     private void describe(Producer producer) {
         ApiMessage request =
-                new DescribeTransactionsRequestData().setTransactionalIds(List.of(prefix + producer.writer));
+                new DescribeTransactionsRequestData().setTransactionalIds(List.of(producer.transactionalId));
         twin.same(
                 "",
                 twin.each(side -> side.await(
