@@ -12,7 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/** The {@link KeyedLoad} on one node that acknowledges only what its disk has, beside a peer that does not wait for its disk. */
+/** The {@link KeyedLoad} on one node of Ottla, with more partitions, a slower disk or no fsync. */
 public final class DurableLoad {
     private static final String USUAL = "48-partitions";
     private static final String WITHOUT_FSYNC = "without-fsync";
@@ -40,11 +40,6 @@ public final class DurableLoad {
                 "1000-partitions",
                 "1000-" + WITHOUT_FSYNC);
         DurableLoad load = new DurableLoad(run);
-        if (workloads.contains(USUAL)) {
-            try (Cluster peer = run.cluster(run.peerBroker(), 1).start()) {
-                load.measure(peer, USUAL);
-            }
-        }
         try (Cluster ottla = run.cluster(Run.OTTLA, 1)
                 .withVariable("LD_PRELOAD", load.compileSlowDisk().toString())
                 .withVariable("SLOW_FSYNC", load.slowFlag.toString())

@@ -42,10 +42,10 @@ public final class KeyedLoad {
         Path program = KeyedClient.compile(run);
         for (String workload : run.workloads("one-node", "three-nodes")) {
             int nodes = workload.equals("one-node") ? 1 : 3;
-            if (nodes == 1 && !run.peerBroker().equals("kafka")) {
+            if (nodes == 1 && !Run.isKafka(run.peerBroker())) {
                 measure(run, program, workload, nodes, run.brokers(1));
             } else {
-                for (String product : run.brokers(1)) {
+                for (String product : run.writingBrokers(1)) {
                     measure(run, program, workload, nodes, List.of(product));
                 }
             }

@@ -70,7 +70,7 @@ final class Load implements AutoCloseable {
         };
     }
 
-    private long produce(long deadline, long maxBytes) throws ExecutionException {
+    long produce(long deadline, long maxBytes) throws ExecutionException {
         AtomicReference<Exception> failure = new AtomicReference<>();
         Callback callback = (metadata, error) -> {
             if (error != null) {

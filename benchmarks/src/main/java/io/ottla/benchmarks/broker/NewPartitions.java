@@ -28,13 +28,13 @@ public final class NewPartitions {
     /** Round 0 is the warm-up. */
     public static void measure(Run run) throws Exception {
         Map<String, Clients> clients = new HashMap<>();
-        for (String product : run.brokers(1)) {
+        for (String product : run.writingBrokers(1)) {
             clients.put(
                     product, run.cluster(product, 1, Cluster.SAMPLING).start().clients());
         }
         int topics = Math.max(1, run.size(1_000, 100) / PER_TOPIC);
         for (int round = 0; round <= run.rounds(3); round++) {
-            for (String product : run.brokers(round)) {
+            for (String product : run.writingBrokers(round)) {
                 // The last round's logs are deleted in the background.
                 Machine.awaitQuiet(Duration.ofSeconds(run.isSmoke() ? 0 : 15));
                 String prefix = "many-" + round + "-";

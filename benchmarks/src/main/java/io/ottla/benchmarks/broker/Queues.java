@@ -44,8 +44,8 @@ public final class Queues {
         for (String workload : run.workloads("one-partition", "twelve-partitions", "kill", "keyed", "ordered")) {
             boolean kills = workload.equals("kill");
             for (int round = 1; round <= run.rounds(kills ? 3 : 1); round++) {
-                for (String product : run.brokers(round)) {
-                    if (workload.equals("ordered") && product.equals("kafka")) {
+                for (String product : kills ? run.brokers(round) : run.writingBrokers(round)) {
+                    if (workload.equals("ordered") && Run.isKafka(product)) {
                         continue;
                     }
                     try (Cluster cluster = run.cluster(product, kills ? 3 : 1, Cluster.SAMPLING)
@@ -76,7 +76,7 @@ public final class Queues {
                         cluster.clients().producer("linger.ms=5", "batch.size=65536")) {
             Callable<Drain> drain = () -> fillAndDrain(workers, producer, admin, all, backlog, keyed);
             WarmUp.run(run, recorder, () -> WarmUp.Cost.of(drain.call().used()));
-            for (int sample = 0; sample < run.size(SAMPLES, 1); sample++) {
+            for (int sample = 0; sample < (run.isSmoke() ? 1 : SAMPLES); sample++) {
                 Drain done = drain.call();
                 recorder.add("records_per_s", 1000 * done.records() / done.ms());
                 recorder.add("broker_cpu_us_per_record", 1e6 * done.used().broker() / done.records());

@@ -12,14 +12,18 @@ public final class SecuredBenchmarks {
 
     private SecuredBenchmarks() {}
 
-    /** The peer, and Ottla with each engine. The clients fix the cipher. */
+    /** The peers, and Ottla with each engine. The clients fix the cipher. */
     public static void tls(Run run) throws Exception {
         List<String> workloads = run.workloads("produce-1KiB", "fetch");
         SelfSigned certificate = new SelfSigned(run);
+        List<String> engines = List.of("boringssl", "jdk");
+        List<String> products = new ArrayList<>(run.writingBrokers(1));
+        products.remove(Run.OTTLA);
+        products.addAll(engines);
         List<Broker> brokers = new ArrayList<>();
-        for (String product : List.of(run.peerBroker(), "boringssl", "jdk")) {
+        for (String product : products) {
             Cluster cluster = certificate.serve(run.cluster(product, 1, Cluster.SAMPLING));
-            if (!product.equals(run.peerBroker())) {
+            if (engines.contains(product)) {
                 cluster.with("ottla.ssl.engine=" + product);
             }
             brokers.add(new Broker(

@@ -49,7 +49,7 @@ public final class Tiered {
             for (String product : run.brokers(1)) {
                 try (Cluster cluster =
                         run.tieredCluster(product, reads ? 1 : 3).with(CACHE).start()) {
-                    if (product.equals("kafka")) {
+                    if (Run.isKafka(product)) {
                         // Kafka copies nothing for two minutes if a topic is older than its metadata topic.
                         Thread.sleep(5_000);
                     } else {

@@ -31,7 +31,7 @@ public final class Transactions {
 
     public static void measure(Run run) throws Exception {
         for (String workload : run.workloads("one-node", "three-nodes")) {
-            for (String product : run.brokers(1)) {
+            for (String product : run.writingBrokers(1)) {
                 try (Cluster cluster = run.cluster(product, workload.equals("one-node") ? 1 : 3)
                         .start()) {
                     measure(run, cluster, run.recorder(product, workload));

@@ -27,17 +27,10 @@ public final class WarmBenchmarks {
         compare(run, 1, run.workloads("produce-lz4", "produce-zstd"));
     }
 
-    public static void fsync(Run run) throws Exception {
-        compare(run, 1, run.workloads("produce-1KiB", "end-to-end"), "log.flush.interval.messages=1");
-    }
-
-    private static void compare(Run run, int nodes, List<String> workloads, String... settings) throws Exception {
+    private static void compare(Run run, int nodes, List<String> workloads) throws Exception {
         List<Broker> brokers = new ArrayList<>();
-        for (String product : run.brokers(1)) {
-            brokers.add(run.cluster(product, nodes, Cluster.SAMPLING)
-                    .with(settings)
-                    .start()
-                    .broker());
+        for (String product : run.writingBrokers(1)) {
+            brokers.add(run.cluster(product, nodes, Cluster.SAMPLING).start().broker());
         }
         new Comparison(run, run.sample(SAMPLE_S), brokers).warm(workloads, run.rounds(5));
     }

@@ -22,6 +22,8 @@ record Workload(String name, Kind kind, int recordBytes, int partitions, String 
             case "produce-lz4" -> new Workload(name, Kind.PRODUCE, 1024, 1, "1", "lz4");
             case "produce-zstd" -> new Workload(name, Kind.PRODUCE, 1024, 1, "1", "zstd");
             case "replicate-1KiB" -> new Workload(name, Kind.PRODUCE, 1024, 6, "all", "none");
+            case "1-partition" -> new Workload(name, Kind.PRODUCE, 1024, 1, "all", "none");
+            case "12-partitions" -> new Workload(name, Kind.PRODUCE, 1024, 12, "all", "none");
             case "fetch" -> new Workload(name, Kind.FETCH, 1024, 1, "1", "none");
             case "end-to-end" -> new Workload(name, Kind.END_TO_END, 1024, 1, "all", "none");
             default -> throw new IllegalArgumentException("unknown workload " + name);

@@ -43,16 +43,15 @@ public final class Ceilings {
         boolean replicated = workloads.remove(Traffic.REPLICATED);
         boolean http = workloads.remove(Traffic.HTTP);
         Ceilings ceilings = new Ceilings(run);
-        List<String> products = new ArrayList<>(run.brokers(1));
-        if (products.contains("kafka")) {
-            products.add(RAISED);
-        }
+        List<String> products = Run.isKafka(run.peerBroker())
+                ? List.of(run.comparedWith(RAISED), RAISED + Run.WITH_FSYNC, Run.OTTLA)
+                : run.brokers(1);
         if (!workloads.isEmpty()) {
             ceilings.measure(products, 1, workloads);
         }
         if (http) {
             ceilings.measure(
-                    products.stream().filter(name -> !name.startsWith("kafka")).toList(), 1, List.of(Traffic.HTTP));
+                    products.stream().filter(name -> !Run.isKafka(name)).toList(), 1, List.of(Traffic.HTTP));
         }
         for (String product : replicated ? products : List.<String>of()) {
             ceilings.measure(List.of(product), 3, List.of(Traffic.REPLICATED));
@@ -84,9 +83,9 @@ public final class Ceilings {
     }
 
     private Cluster start(String name, int nodes, boolean tls) throws Exception {
-        Cluster cluster = run.cluster(name.equals(RAISED) ? "kafka" : name, nodes, Cluster.SAMPLING)
+        Cluster cluster = run.cluster(name, nodes, Cluster.SAMPLING)
                 .withVariable("JAVA_TOOL_OPTIONS", "-XX:ActiveProcessorCount=" + CORES)
-                .with(name.equals(RAISED) ? RAISED_THREADS : new String[0]);
+                .with(Run.isKafka(name) ? RAISED_THREADS : new String[0]);
         return (tls ? certificate.serve(cluster) : cluster).start();
     }
 

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -30,7 +29,7 @@ interface Traffic {
 
     String REPLICATED = "three-replicas";
     String HTTP = "http";
-    String[] NAMES = {"lz4", "tls", "commits", "transactions", "durable", "keyed", HTTP, REPLICATED};
+    String[] NAMES = {"lz4", "tls", "commits", "transactions", "keyed", HTTP, REPLICATED};
 
     int CLIENTS = 2 * Ceilings.CORES;
     int PARTITIONS = 3 * CLIENTS;
@@ -41,13 +40,9 @@ interface Traffic {
     void close() throws Exception;
 
     static Traffic open(String name, Run run, Cluster cluster, SelfSigned certificate) throws Exception {
-        NewTopic topic = Clients.topic(name, PARTITIONS, cluster.size());
-        if (name.equals("durable")) {
-            topic.configs().put("flush.messages", "1");
-        }
         Clients plain = cluster.clients();
-        plain.create(topic);
-        if (List.of("keyed", "durable", REPLICATED).contains(name)) {
+        plain.create(Clients.topic(name, PARTITIONS, cluster.size()));
+        if (List.of("keyed", REPLICATED).contains(name)) {
             return keyed(run, plain, name, run.size(cluster.size() == 1 ? 3_000 : 800, 200));
         }
         List<PacedClients.Client> clients = new ArrayList<>();

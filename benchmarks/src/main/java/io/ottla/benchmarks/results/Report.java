@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Shows results as a table and as a plot. */
 public record Report(Results results, List<Aim> aims) {
@@ -30,7 +32,7 @@ public record Report(Results results, List<Aim> aims) {
                             .map(ratio -> String.format(Locale.ROOT, "%.2f", ratio))
                             .orElse(""),
                     figure.rounds(),
-                    aimOf(figure).map(aim -> aim.verdict(results, figure)).orElse("")));
+                    aimsOf(figure).map(aim -> aim.verdict(results, figure)).collect(Collectors.joining("; "))));
         }
         return page.toString();
     }
@@ -48,15 +50,13 @@ public record Report(Results results, List<Aim> aims) {
     /** The figures that have an aim, or all if none has. */
     private List<Figure> headlines() {
         List<Figure> aimedAt = results.own().stream()
-                .filter(figure -> aimOf(figure).isPresent())
+                .filter(figure -> aimsOf(figure).findAny().isPresent())
                 .toList();
         return aimedAt.isEmpty() ? results.own() : aimedAt;
     }
 
     /** Aims are set against the usual peer, not against another build. */
-    private Optional<Aim> aimOf(Figure figure) {
-        return aims.stream()
-                .filter(aim -> !results.peer().equals(Results.OTHER_BUILD) && aim.covers(results, figure))
-                .findFirst();
+    private Stream<Aim> aimsOf(Figure figure) {
+        return aims.stream().filter(aim -> !results.peer().equals(Results.OTHER_BUILD) && aim.covers(results, figure));
     }
 }

@@ -108,6 +108,12 @@ public record Results(String name, Map<String, String> facts, List<Figure> figur
 
     /** The figure's median divided by the peer's, if that is above zero. */
     Optional<Double> ratio(Figure figure) {
-        return peerOf(figure).filter(peer -> peer.median() > 0).map(peer -> figure.median() / peer.median());
+        return ratio(figure, peer());
+    }
+
+    Optional<Double> ratio(Figure figure, String divisor) {
+        return find(divisor, figure.workload(), figure.metric())
+                .filter(other -> other.median() > 0)
+                .map(other -> figure.median() / other.median());
     }
 }

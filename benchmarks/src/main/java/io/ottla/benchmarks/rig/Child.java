@@ -52,10 +52,19 @@ public final class Child implements AutoCloseable {
 
     /** Runs a command to its successful end. */
     public static void complete(Path log, String... command) throws IOException {
-        Child child = start(log, Map.of(), List.of(command));
+        complete(log, List.of(command), ProcessBuilder.Redirect.appendTo(log.toFile()));
+    }
+
+    /** Runs a command to its successful end. Only its errors go to the log. */
+    public static void complete(Path log, List<String> command, ProcessBuilder.Redirect output) throws IOException {
+        Child child = start(
+                log,
+                new ProcessBuilder(command)
+                        .redirectOutput(output)
+                        .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())));
         RUNNING.remove(child);
         if (child.process.onExit().join().exitValue() != 0) {
-            throw new Refusal(command[0] + " failed; see " + log);
+            throw new Refusal(command.getFirst() + " failed; see " + log);
         }
     }
 

@@ -37,9 +37,18 @@ public record CpuTimes(double broker, double compiler, double others, double mac
         return Broker.threadSeconds(pid, COMPILER_THREADS);
     }
 
+    /** The CPU time of all children of the runner that have ended. */
+    public static double endedChildrenSeconds() throws IOException {
+        return sum(fieldsAfterName(Files.readString(Path.of("/proc/self/stat"))), 13, 14);
+    }
+
     /** User and system time in the {@code stat} file of a process or thread. */
     static double secondsOf(String stat) {
-        return sum(stat.substring(stat.lastIndexOf(')') + 2).split(" "), 11, 12);
+        return sum(fieldsAfterName(stat), 11, 12);
+    }
+
+    private static String[] fieldsAfterName(String stat) {
+        return stat.substring(stat.lastIndexOf(')') + 2).split(" ");
     }
 
     private static double sum(String[] ticks, int... fields) {

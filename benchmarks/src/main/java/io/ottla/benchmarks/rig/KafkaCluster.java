@@ -12,8 +12,8 @@ final class KafkaCluster extends Cluster {
 
     private final String classPath;
 
-    KafkaCluster(Place place, int size, Path libraries) {
-        super("kafka", place, size);
+    KafkaCluster(String product, Place place, int size, Path libraries) {
+        super(product, place, size);
         classPath = libraries.resolve("*").toString();
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,10 @@ public final class Run implements AutoCloseable {
     public static final Path CLASSES = CHECKOUT.resolve("benchmarks/target/classes");
     public static final Path LAUNCHER = CHECKOUT.resolve("ottla");
     public static final String OTTLA = "ottla";
+    public static final String KAFKA = "kafka";
+
+    /** The end of the name of a Kafka that gives Ottla's guarantee: it acknowledges only after an fsync. */
+    public static final String WITH_FSYNC = "-fsync";
 
     static final long NEEDED_BYTES = 6L << 30;
     private static final int PORTS = 500;
@@ -38,9 +43,7 @@ public final class Run implements AutoCloseable {
         this.name = name;
         this.options = options;
         this.folder = Files.createDirectories(folder.resolve(name));
-        if (Files.getFileStore(folder).getUsableSpace() < NEEDED_BYTES) {
-            throw new Refusal(options.home + " has less than 6 GiB free; choose another --home");
-        }
+        requireFreeBytes(NEEDED_BYTES);
         work = Files.createTempDirectory(options.home, "work-");
         Runtime.getRuntime().addShutdownHook(cleanUp);
         System.err.println("== " + name);
@@ -94,7 +97,7 @@ public final class Run implements AutoCloseable {
 
     /** The peer broker, which ratios divide by: Apache Kafka, or another build. */
     public String peerBroker() {
-        return comparedWith(options.hasOtherBuild() ? Results.OTHER_BUILD : "kafka");
+        return comparedWith(options.hasOtherBuild() ? Results.OTHER_BUILD : KAFKA);
     }
 
     /** The peer broker and Ottla, in an order that reverses with each round. */
@@ -102,22 +105,40 @@ public final class Run implements AutoCloseable {
         return round % 2 == 1 ? List.of(peerBroker(), OTTLA) : List.of(OTTLA, peerBroker());
     }
 
-    /** Stopped nodes on empty folders. Every product but {@code kafka} is Ottla. */
+    /** The {@link #brokers} for a workload that writes. Kafka runs with its defaults, and with Ottla's guarantee. */
+    public List<String> writingBrokers(int round) {
+        List<String> all = new ArrayList<>(brokers(round));
+        if (!options.hasOtherBuild()) {
+            all.add(1, KAFKA + WITH_FSYNC);
+        }
+        return all;
+    }
+
+    public static boolean isKafka(String product) {
+        return product.startsWith(KAFKA);
+    }
+
+    /** The launcher of this build, or of the other one. */
+    public Path launcher(String product) {
+        return product.equals(Results.OTHER_BUILD) && options.other != null ? options.other.resolve("ottla") : LAUNCHER;
+    }
+
+    /** Stopped nodes on empty folders. A product is Ottla unless its name begins with {@code kafka}. */
     public Cluster cluster(String product, int nodes, String... settings) throws IOException {
         int port = ports(Cluster.PORTS);
         Cluster.Place place = new Cluster.Place(work.resolve(product + "-" + port), folder, port);
         Cluster cluster;
-        if (product.equals("kafka")) {
-            cluster = new KafkaCluster(place, nodes, libraries("broker", options.kafkaVersion));
-            facts.put("kafka", options.kafkaVersion);
-        } else if (product.equals(Results.OTHER_BUILD)) {
-            Path launcher = options.other == null ? LAUNCHER : options.other.resolve("ottla");
-            cluster = new OttlaCluster(product, place, nodes, launcher);
-            if (options.otherJit != null) {
-                cluster.withVariable("OTTLA_JIT_OPTS", options.otherJit);
+        if (isKafka(product)) {
+            cluster = new KafkaCluster(product, place, nodes, libraries("broker", options.kafkaVersion));
+            facts.put(KAFKA, options.kafkaVersion);
+            if (product.endsWith(WITH_FSYNC)) {
+                cluster.with("log.flush.interval.messages=1");
             }
         } else {
-            cluster = new OttlaCluster(product, place, nodes, LAUNCHER);
+            cluster = new OttlaCluster(product, place, nodes, launcher(product));
+            if (product.equals(Results.OTHER_BUILD) && options.otherJit != null) {
+                cluster.withVariable("OTTLA_JIT_OPTS", options.otherJit);
+            }
         }
         return cluster.with(settings);
     }
@@ -130,7 +151,7 @@ public final class Run implements AutoCloseable {
                         "remote.log.manager.task.interval.ms=500",
                         "log.retention.check.interval.ms=500");
         Path store = cluster.store();
-        if (!product.equals("kafka")) {
+        if (!isKafka(product)) {
             return cluster.with("ottla.tier.url=" + store.toUri());
         }
         return cluster.with(
@@ -174,6 +195,12 @@ public final class Run implements AutoCloseable {
     }
 
     // Files.
+
+    public void requireFreeBytes(long bytes) throws IOException {
+        if (Files.getFileStore(folder).getUsableSpace() < bytes) {
+            throw new Refusal(options.home + " has less than " + (bytes >> 30) + " GiB free; choose another --home");
+        }
+    }
 
     /** A folder that later runs find again. */
     public Path cache(String child) throws IOException {

@@ -28,15 +28,19 @@ class ResultsTest {
                 .forEach(rate -> samples.of("ottla", "fetch").add("records_per_s", rate));
         samples.of("kafka", "fetch").add("records_per_s", 10_000);
         samples.of("kafka", "fetch").notWarm();
-        Aim aim = new Aim("throughput", "ottla", "fetch", "records_per_s", "ratio>=", 1.4);
+        samples.of("kafka-fsync", "fetch").add("records_per_s", 20_000);
+        List<Aim> aims = Aim.read(Files.writeString(folder.resolve("aims"), """
+                throughput\tottla\tfetch\trecords_per_s\tratio>=\t1.4
+                throughput\tottla\tfetch\trecords_per_s\tratio>=\t2\tkafka-fsync
+                """));
 
         Results read = Results.read(
                 samples.results("throughput", Map.of(Results.PEER, "kafka")).write(folder));
 
-        assertThat(new Report(read, List.of(aim)).markdown())
+        assertThat(new Report(read, aims).markdown())
                 .contains("- not_warm: fetch (kafka)")
                 .contains(
-                        "| ottla | fetch | records_per_s | 25000 (10000 to 90000) | 10000 | 2.50 | 4 | ratio >= 1.40: met |");
+                        "| ottla | fetch | records_per_s | 25000 (10000 to 90000) | 10000 | 2.50 | 4 | ratio >= 1.40: met; ratio to kafka-fsync >= 2: missed |");
     }
 
     @ParameterizedTest
