@@ -75,7 +75,11 @@ public final class LogState {
         // Only committed records are compacted, and after a crash the checkpointed high watermark may be lower.
         long committed = Math.max(opening.highWatermark(), context.checkpoints().cleanedTo(partition));
         this.highWatermark = Math.max(startOffset, Math.min(committed, endOffset));
-        long flushed = Math.min(Math.min(opening.recoveryPoint(), loaded.forcedTo()), endOffset);
+        // The recovery point of a log that was only read lies one below its end. A clean stop has left no record
+        // unforced.
+        boolean wasOnlyRead = opening.clean() && opening.recoveryPoint() == endOffset - 1;
+        long flushed =
+                Math.min(Math.min(wasOnlyRead ? endOffset : opening.recoveryPoint(), loaded.forcedTo()), endOffset);
         this.flush = new LogFlush(
                 context,
                 directory,

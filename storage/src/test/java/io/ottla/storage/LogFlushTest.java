@@ -15,6 +15,8 @@ import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.partition.PartitionLog;
 import io.ottla.storage.simulated.InMemoryDisk;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogFlushTest {
     @Test
@@ -61,6 +63,24 @@ class LogFlushTest {
         disk.processGone();
 
         assertThat(Fixture.open(Fixture.directory(disk), SMALL).flushedOffset()).isLessThanOrEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 50})
+    void aLogThatIsOnlyReadNeedsNoFlushAfterAnyCleanStop(int records) {
+        InMemoryDisk disk = new InMemoryDisk();
+        LogConfig durable = LogConfig.builder().flushMessages(1).build();
+        try (LogDirectory directory = Fixture.directory(disk)) {
+            appendMany(Fixture.open(directory, durable), records);
+        }
+
+        for (int start = 1; start <= 3; start++) {
+            try (LogDirectory directory = Fixture.directory(disk)) {
+                PartitionLog log = Fixture.open(directory, durable);
+                assertThat(log.flushedOffset()).as("start " + start).isEqualTo(records);
+                assertThat(log.isFlushDue(NOW)).isFalse();
+            }
+        }
     }
 
     @Test
