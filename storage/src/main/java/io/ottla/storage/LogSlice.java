@@ -155,9 +155,13 @@ public final class LogSlice {
 
     /** The bytes of one of its batches. Waits for the disk. */
     public ByteBuffer copyOf(SlicedBatch batch) {
-        ByteBuffer bytes = ByteBuffer.allocate(batch.size());
-        copyTo(bytes, position + batch.position(), batch.size());
-        return bytes.flip();
+        return copyOf(batch, ByteBuffer.allocate(batch.size()));
+    }
+
+    /** Like {@link #copyOf(SlicedBatch)}, but overwrites and returns a buffer that is large enough. */
+    public ByteBuffer copyOf(SlicedBatch batch, ByteBuffer into) {
+        copyTo(into.clear(), position + batch.position(), batch.size());
+        return into.flip();
     }
 
     private int copyTo(ByteBuffer target, long from, int bytes) {

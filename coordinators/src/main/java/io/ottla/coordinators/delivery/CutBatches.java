@@ -1,102 +1,58 @@
 package io.ottla.coordinators.delivery;
 
 import io.ottla.coordinators.delivery.state.Selection;
-import io.ottla.limits.records.BatchRecords;
-import io.ottla.limits.records.OversizedRecord;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.SlicedBatch;
+import io.ottla.storage.batch.BatchCut;
+import io.ottla.storage.batch.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 
-/** Copies the chosen records out of their batches, so that a lease of one record does not move a whole batch. It waits for the disk. */
+/** The batches with chosen records. It copies those records out, so that a few scattered jobs do not move all the batches around them. */
 final class CutBatches {
-    private static final int MAX_BYTES = 128 * 1024;
+    /** The copies for one fetch lie on the heap until they are sent. */
+    static final int MAX_BYTES_OF_A_FETCH = 1 << 20;
 
     /** Smaller batches leave as they are. */
     private static final int WORTH_BYTES = 1_024;
 
-    private final TopicPartition partition;
-    private final Selection selection;
-    private final ByteBufferOutputStream out = new ByteBufferOutputStream(256);
-    private long roomBytes;
+    private final List<SlicedBatch> batches = new ArrayList<>();
+    private long expectedBytes;
 
-    private CutBatches(TopicPartition partition, Selection selection, long roomBytes) {
-        this.partition = partition;
-        this.selection = selection;
-        this.roomBytes = roomBytes;
+    /** Adds the next batch, of which so many offsets are chosen. */
+    void add(SlicedBatch batch, long chosen) {
+        batches.add(batch);
+        expectedBytes += BatchHeader.BYTES
+                + batch.size() * Math.min(chosen, batch.recordCount()) / Math.max(1, batch.recordCount());
     }
 
-    /** Empty if that would not halve the bytes, or a batch cannot be read. The member then gets the batches as they are. */
-    static Optional<MemoryRecords> of(TopicPartition partition, LogSlice slice, Selection selection) {
-        if (slice.length() < WORTH_BYTES) {
-            return Optional.empty();
-        }
-        List<SlicedBatch> batches = new ArrayList<>();
-        slice.visitBatches(batches::add);
-        if (batches.stream().mapToLong(SlicedBatch::recordCount).sum() < 2 * selection.size()) {
-            return Optional.empty();
-        }
-        CutBatches cut = new CutBatches(partition, selection, Math.min(MAX_BYTES, slice.length() / 2));
-        try {
-            boolean fits = batches.stream()
-                    .filter(batch -> !batch.control() && selection.hasChosen(batch.baseOffset(), batch.lastOffset()))
-                    .allMatch(batch -> cut.add(slice.copyOf(batch)));
-            return fits && !slice.isOutdated()
-                    ? Optional.of(MemoryRecords.readableRecords(cut.out.buffer().flip()))
-                    : Optional.empty();
-        } catch (KafkaException unreadable) {
-            return Optional.empty();
-        }
+    /** Where the first batch begins in its slice. */
+    int from() {
+        return batches.getFirst().position();
     }
 
-    private boolean add(ByteBuffer bytes) {
-        RecordBatch source = MemoryRecords.readableRecords(bytes).firstBatch();
-        if (source == null) {
-            return false;
-        }
-        source.ensureValid();
-        try (BatchRecords records = new BatchRecords(partition, source, BufferSupplier.NO_CACHING);
-                MemoryRecordsBuilder builder = MemoryRecords.builder(
-                        ByteBuffer.allocate(256),
-                        RecordBatch.CURRENT_MAGIC_VALUE,
-                        Compression.NONE,
-                        source.timestampType(),
-                        source.baseOffset(),
-                        source.maxTimestamp(),
-                        source.partitionLeaderEpoch())) {
-            while (records.next() && selection.hasChosen(records.offset(), source.lastOffset())) {
-                if (selection.hasChosen(records.offset(), records.offset()) && !copy(records, builder)) {
-                    return false;
-                }
-            }
-            out.write(builder.build().buffer());
-            return true;
-        }
+    /** Where the last batch ends. */
+    int to() {
+        return batches.getLast().position() + batches.getLast().size();
     }
 
-    private boolean copy(BatchRecords records, MemoryRecordsBuilder builder) {
-        roomBytes -= records.bytesToRead();
-        ConsumerRecord<byte[], byte[]> record = roomBytes < 0 ? null : records.read(Optional.empty());
-        if (record == null || record instanceof OversizedRecord || record.timestamp() < RecordBatch.NO_TIMESTAMP) {
-            return false;
+    /**
+     * Empty if that would not halve the bytes, or a batch cannot be read. The member then gets the batches as they are. It waits for the
+     * disk.
+     */
+    Optional<MemoryRecords> cut(LogSlice slice, Selection selection, int roomBytes) {
+        int maxBytes = Math.min(roomBytes, (to() - from()) / 2);
+        if (to() - from() < WORTH_BYTES || expectedBytes > maxBytes) {
+            return Optional.empty();
         }
-        builder.appendWithOffset(
-                record.offset(),
-                record.timestamp(),
-                record.key(),
-                record.value(),
-                record.headers().toArray());
-        return true;
+        BatchCut cut = new BatchCut((int) expectedBytes, maxBytes);
+        ByteBuffer buffer = ByteBuffer.allocate(
+                batches.stream().mapToInt(SlicedBatch::size).max().orElseThrow());
+        boolean isWhole =
+                batches.stream().allMatch(batch -> cut.add(slice.copyOf(batch, buffer), selection::nextChosen));
+        return isWhole && !slice.isOutdated() ? Optional.of(cut.result()) : Optional.empty();
     }
 }

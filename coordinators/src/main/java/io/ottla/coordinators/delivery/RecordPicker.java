@@ -29,7 +29,6 @@ final class RecordPicker {
     private static final String BY_DURATION = "by_duration:";
 
     private final SharePartitionId id;
-    private final TopicPartition name;
     private final SharePartition partition;
     private final ShareCounters counters;
     private final Runnable wake;
@@ -58,7 +57,6 @@ final class RecordPicker {
             Runnable wake) {
         this.wake = wake;
         this.id = id;
-        this.name = name;
         this.partition = partition;
         this.counters = counters;
         this.copies = letters.get();
@@ -153,7 +151,7 @@ final class RecordPicker {
             if (aborted.isEmpty() || !pick.scan(aborted.get(), budget.demand())) {
                 return Result.AGAIN;
             }
-            return deliver(fetch, budget, pick);
+            return deliver(fetch, budget, pick, budget.cut() || rules.byKey());
         } finally {
             pick.release();
         }
@@ -191,7 +189,8 @@ final class RecordPicker {
         return take(fetch, budget, selection, () -> null, LetterCopies.jobs(letters));
     }
 
-    private Result deliver(ShareFetch fetch, FetchBudget budget, Pick pick) {
+    /** {@code cuts} is for a member that takes few records, and for an ordered group, whose free jobs lie between many that wait. */
+    private Result deliver(ShareFetch fetch, FetchBudget budget, Pick pick, boolean cuts) {
         Selection selection = pick.selection;
         boolean enough = selection.isFull()
                 || pick.slice.isSealed()
@@ -199,9 +198,14 @@ final class RecordPicker {
         if (selection.size() == 0 || !enough) {
             return partition.skip(selection, Uptime.ms()) ? Result.AGAIN : Result.DONE;
         }
-        pick.trim();
-        MemoryRecords cut =
-                budget.cut() ? CutBatches.of(name, pick.slice, selection).orElse(null) : null;
+        MemoryRecords cut = cuts
+                ? pick.batches
+                        .cut(pick.slice, selection, CutBatches.MAX_BYTES_OF_A_FETCH - fetch.cutBytes())
+                        .orElse(null)
+                : null;
+        if (cut == null) {
+            pick.trim();
+        }
         return take(fetch, budget, selection, () -> cut == null ? pick.handOver() : null, cut);
     }
 
@@ -229,9 +233,8 @@ final class RecordPicker {
     /** A slice of the log, and the bytes of it that hold the selected records. */
     private static final class Pick {
         final Selection selection;
+        final CutBatches batches = new CutBatches();
         LogSlice slice;
-        private int from = -1;
-        private int to;
         private boolean handedOver;
 
         Pick(Selection selection, LogSlice slice) {
@@ -250,12 +253,12 @@ final class RecordPicker {
                     return false;
                 }
                 boolean byRecord = demand.exact() && deliverable && batch.hasGaps();
+                long before = selection.size();
                 boolean chosen = byRecord
                         ? CompactedBatch.offer(selection, batch, slice.copyOf(batch))
                         : selection.offer(batch.baseOffset(), batch.lastOffset(), deliverable);
                 if (chosen) {
-                    from = from < 0 ? batch.position() : from;
-                    to = batch.position() + batch.size();
+                    batches.add(batch, selection.size() - before);
                 }
                 return !selection.isFull() || demand.forLeases();
             });
@@ -264,7 +267,7 @@ final class RecordPicker {
 
         /** Cuts the slice to the selected batches, and loads them so that sending them blocks no event loop. */
         void trim() {
-            slice = slice.narrow(from, to);
+            slice = slice.narrow(batches.from(), batches.to());
             if (slice.isCold()) {
                 slice.readAhead();
             }

@@ -67,6 +67,14 @@ public final class ShareFetch {
         return budget;
     }
 
+    /** The bytes of the records that were copied out of their batches for it. */
+    synchronized int cutBytes() {
+        return results.stream()
+                .filter(result -> result.cut() != null)
+                .mapToInt(Delivered::bytes)
+                .sum();
+    }
+
     /** Takes records, unless another partition or the end of the fetch has changed the budget since it was seen. With {@code alone}, it takes no more. */
     synchronized boolean take(FetchBudget seen, boolean alone, Supplier<Delivered> acquisition) {
         if (!seen.equals(budget)) {

@@ -15,6 +15,9 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
  * were never validated here, so the methods throw an {@link InvalidRecordException} for a malformed one. One thread; reused.
  */
 public final class StoredRecords implements AutoCloseable {
+    /** A record's length, attributes, timestamp and offset take less. */
+    private static final int MAX_HEAD_BYTES = 24;
+
     private final RecordWindow reader = new RecordWindow();
     private final ShortKey key = new ShortKey();
     private final BufferSupplier buffers;
@@ -98,12 +101,17 @@ public final class StoredRecords implements AutoCloseable {
     void copy(long baseTimestamp, RecordWindow.Sink out) throws IOException {
         long delta = timestamp() - baseTimestamp;
         int rest = bytesLeft();
-        ByteBuffer head = ByteBuffer.allocate(3 * Long.BYTES);
+        ByteBuffer head = ByteBuffer.allocate(MAX_HEAD_BYTES);
         ByteUtils.writeVarint(1 + ByteUtils.sizeOfVarlong(delta) + ByteUtils.sizeOfVarint(offsetDelta) + rest, head);
         ByteUtils.writeVarlong(delta, head.put(attributes));
         ByteUtils.writeVarint(offsetDelta, head);
         out.write(head.array(), 0, head.position());
         reader.copy(rest, out);
+    }
+
+    /** The most bytes that {@link #copy} writes. */
+    long maxCopiedBytes() throws IOException {
+        return (long) MAX_HEAD_BYTES + bytesLeft();
     }
 
     private int length() throws IOException {

@@ -124,7 +124,7 @@ class BatchRewriteTest {
                 .hasMessageContaining("heap");
     }
 
-    private static ByteBuffer generated(CompressionType type, Random random) {
+    static ByteBuffer generated(CompressionType type, Random random) {
         TimestampType times = random.nextInt(4) == 0 ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME;
         MemoryRecordsBuilder builder = MemoryRecords.builder(
                 ByteBuffer.allocate(1_024),

@@ -103,6 +103,30 @@ class OrderAndRedriveTest extends QueueNodes {
     }
 
     @Test
+    void aJavaWorkerIsNotSentTheJobsThatWaitBetweenItsOwn() throws Exception {
+        queue("sparse", 1, ORDERED);
+        produce(
+                "sparse",
+                IntStream.range(0, 5_000).mapToObj(job -> (job % 100 == 99 ? job : "busy") + ":" + "x".repeat(1_000)));
+        Map<String, Object> settings = Map.of("bootstrap.servers", nodes.bootstrapServers(), "group.id", "sparse");
+        List<String> keys = new ArrayList<>();
+
+        try (var consumer = new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("sparse"));
+            await().atMost(PATIENCE).pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(job -> keys.add(job.key()));
+                return Set.copyOf(keys).size() == 51;
+            });
+
+            assertThat(consumer.metrics().entrySet())
+                    .filteredOn(metric -> metric.getKey().name().equals("incoming-byte-total"))
+                    .isNotEmpty()
+                    .allSatisfy(metric -> assertThat((double) metric.getValue().metricValue())
+                            .isLessThan(200_000 + 2_000.0 * keys.size()));
+        }
+    }
+
+    @Test
     void aKeyWithAMillionJobsHoldsUpItsOwnPartitionAloneAndSaysSo() throws Exception {
         QueueCalls hot = queue("hot", 2, ORDERED);
         try (var producer = producer(Map.of("compression.type", "lz4", "batch.size", 1_000_000, "linger.ms", 100))) {

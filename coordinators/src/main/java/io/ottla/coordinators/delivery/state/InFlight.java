@@ -132,31 +132,44 @@ final class InFlight {
         if (from > last) {
             return;
         }
-        if (from > end) {
-            runs.put(new Run(end, from - 1, Standing.NEW));
-        }
-        splitAt(from);
-        splitAt(last + 1);
-        for (Run run : List.copyOf(runs.overlapping(from, last))) {
-            runs.put(new Run(run.first(), run.last(), changed(run.standing(), change)));
-        }
-        long joinFrom = Math.min(from, end);
+        // The neighbours may join the changed runs.
+        List<Run> old = new ArrayList<>(runs.overlapping(Math.min(from, end) - 1, last + 1));
+        List<Run> now = new ArrayList<>();
+        old.forEach(run -> addChanged(now, run, from, last, change));
         if (last >= end) {
-            runs.put(new Run(Math.max(from, end), last, changed(Standing.NEW, change)));
+            addChanged(now, new Run(end, last, Standing.NEW), from, last, change);
             end = last + 1;
         }
-        if (order != null) {
-            for (Run run : runs.overlapping(from, last)) {
-                if (run.state().isFinal()) {
-                    order.finished(run.first(), run.last(), runs.changes());
-                }
+        runs.replace(old, now);
+        for (Run run : now) {
+            if (order != null && run.state().isFinal() && run.first() <= last && run.last() >= from) {
+                order.finished(Math.max(run.first(), from), Math.min(run.last(), last), runs.changes());
             }
         }
-        join(joinFrom, last + 1);
         for (Run head = runs.first(); head != null && head.state().isFinal(); head = runs.first()) {
             runs.remove(head);
             start = head.last() + 1;
         }
+    }
+
+    /** Adds the parts of a run: those within the bounds changed, and the others as they are. */
+    private static void addChanged(List<Run> all, Run run, long from, long last, UnaryOperator<Standing> change) {
+        if (run.first() < from) {
+            addJoined(all, run.within(run.first(), from - 1));
+        }
+        if (run.first() <= last && run.last() >= from) {
+            addJoined(
+                    all,
+                    new Run(Math.max(run.first(), from), Math.min(run.last(), last), changed(run.standing(), change)));
+        }
+        if (run.last() > last) {
+            addJoined(all, run.within(last + 1, run.last()));
+        }
+    }
+
+    private static void addJoined(List<Run> all, Run run) {
+        boolean joins = !all.isEmpty() && all.getLast().standing().equals(run.standing());
+        all.add(joins ? new Run(all.removeLast().first(), run.last(), run.standing()) : run);
     }
 
     private static Standing changed(Standing standing, UnaryOperator<Standing> change) {
@@ -235,27 +248,6 @@ final class InFlight {
         Run run = runs.at(offset);
         if (run != null && run.standing().letter() != 0) {
             runs.put(new Run(run.first(), run.last(), run.standing().redrivenFrom(0)));
-        }
-    }
-
-    private void splitAt(long offset) {
-        Run run = runs.at(offset);
-        if (run != null && run.first() < offset) {
-            runs.put(run.within(run.first(), offset - 1));
-            runs.put(run.within(offset, run.last()));
-        }
-    }
-
-    private void join(long from, long to) {
-        Run previous = null;
-        for (Run run : List.copyOf(runs.overlapping(from - 1, to))) {
-            if (previous != null && previous.standing().equals(run.standing())) {
-                runs.remove(run);
-                previous = new Run(previous.first(), run.last(), run.standing());
-                runs.put(previous);
-            } else {
-                previous = run;
-            }
         }
     }
 }

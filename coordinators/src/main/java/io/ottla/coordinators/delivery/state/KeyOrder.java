@@ -111,7 +111,10 @@ final class KeyOrder {
 
     /** The first of these offsets whose job waits; {@code last + 1} if none does. */
     long firstWaiting(long first, long last) {
-        for (Job job : jobs.subMap(first, true, last, true).values()) {
+        for (Job job : jobs.tailMap(first, true).values()) {
+            if (job.offset > last) {
+                break;
+            }
             if (job.before != null) {
                 return job.offset;
             }

@@ -3,6 +3,7 @@ package io.ottla.coordinators.delivery.state;
 import io.ottla.coordinators.share.state.DeliveryState;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -19,7 +20,7 @@ final class Runs {
             Comparator.comparingLong((Run run) -> run.standing().untilMs()).thenComparingLong(Run::first));
 
     /** The first offsets of the runs that the coordinator may lack, each with the number of the change that has put it. */
-    private final NavigableMap<Long, Long> unstored = new TreeMap<>();
+    private final Map<Long, Long> unstored = new HashMap<>();
 
     private long changes;
     private long complete;
@@ -53,10 +54,28 @@ final class Runs {
         changes++;
     }
 
+    /** Puts runs in the place of others, and leaves those alone that are in both lists. The lists are in order. */
+    void replace(List<Run> old, List<Run> now) {
+        int next = 0;
+        for (Run run : now) {
+            while (next < old.size() && old.get(next).first() < run.first()) {
+                remove(old.get(next++));
+            }
+            Run replaced = next < old.size() && old.get(next).first() == run.first() ? old.get(next++) : null;
+            if (!run.equals(replaced)) {
+                put(run);
+            }
+        }
+        old.subList(next, old.size()).forEach(this::remove);
+    }
+
     private void unindex(Run run) {
         count(run, -1);
-        due.remove(run.first());
-        byDeadline.remove(run);
+        if (run.standing().isDue()) {
+            due.remove(run.first());
+        } else if (run.standing().untilMs() != 0) {
+            byDeadline.remove(run);
+        }
     }
 
     private void count(Run run, int sign) {
@@ -88,18 +107,20 @@ final class Runs {
         return floor != null && floor.getValue().last() >= offset ? floor.getValue() : null;
     }
 
-    /** The runs that overlap these offsets, in order and uncut; a view. */
+    /** The runs that overlap these offsets, in order and uncut. They hold until the next change. */
     Collection<Run> overlapping(long first, long last) {
-        return overlapping(all, first, last);
+        Run around = at(first);
+        return around != null && first <= last && last <= around.last()
+                ? List.of(around)
+                : within(all, around, first, last);
     }
 
     /** Those of them that may be delivered now. */
     Collection<Run> due(long first, long last) {
-        return overlapping(due, first, last);
+        return within(due, at(first), first, last);
     }
 
-    private Collection<Run> overlapping(NavigableMap<Long, Run> among, long first, long last) {
-        Run around = at(first);
+    private static Collection<Run> within(NavigableMap<Long, Run> among, @Nullable Run around, long first, long last) {
         return first > last
                 ? List.of()
                 : among.subMap(around == null ? first : around.first(), true, last, true)
@@ -132,7 +153,7 @@ final class Runs {
 
     /** The runs that have changed since {@link #stored}, in order. They cover every offset whose run has changed. */
     List<Run> unstored() {
-        return unstored.keySet().stream().map(all::get).toList();
+        return unstored.keySet().stream().sorted().map(all::get).toList();
     }
 
     /** The coordinator has the runs as they were after so many changes. */

@@ -16,6 +16,8 @@ public final class Selection {
     /** How far a whole batch may exceed the limit of records in flight. It bounds the stored state. */
     private static final int MAX_EXCESS = 10_000;
 
+    private static final Comparator<Run> BY_LAST = Comparator.comparingLong(Run::last);
+
     final Demand demand;
     final List<Run> chosen = new ArrayList<>();
 
@@ -64,12 +66,11 @@ public final class Selection {
         return taken;
     }
 
-    /** Whether any of these offsets is chosen. */
-    public boolean hasChosen(long first, long last) {
-        int found = Collections.binarySearch(
-                chosen, new Run(first, first, Standing.NEW), Comparator.comparingLong(Run::last));
+    /** The first chosen offset from this one on; {@code Long.MAX_VALUE} if there is none. */
+    public long nextChosen(long from) {
+        int found = Collections.binarySearch(chosen, new Run(from, from, Standing.NEW), BY_LAST);
         int index = found < 0 ? -found - 1 : found;
-        return index < chosen.size() && chosen.get(index).first() <= last;
+        return index < chosen.size() ? Math.max(from, chosen.get(index).first()) : Long.MAX_VALUE;
     }
 
     /** Whether it takes no more, however much the log has. */
