@@ -85,6 +85,9 @@ class GroupKindsTest {
                 .contains("Share", "Dead letters: dlq.jobs, which is missing")
                 .containsPattern("jobs +0 +0 +5 +4 +2 +0 +0"));
         assertThat(run(0, "group describe workers")).contains("--url URL").containsPattern("jobs +0 +0 +5 +4 +- +- +-");
+        assertThat(describe("--all"))
+                .contains(describe("workers").lines().findFirst().orElseThrow())
+                .containsPattern("jobs +0 +0 +5 +4 +2 +0 +0");
         assertThat(run(0, "topic describe jobs")).containsPattern("workers +4");
         assertThat(run(0, "topic delete-records jobs --all --dry-run")).contains("workers (5)");
         assertThat(run(0, "group list --type share")).containsPattern("workers +Share");

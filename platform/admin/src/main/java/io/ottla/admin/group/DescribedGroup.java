@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ClassicGroupDescription;
@@ -39,6 +40,8 @@ public record DescribedGroup(
         String assignor,
         int coordinator,
         List<Member> members) {
+    private static final int OTHER_KINDS_AT_ONCE = 64;
+
     /** A member with the partitions that it reads; {@code tasks} is null except in a streams group. */
     public record Member(
             String id,
@@ -52,30 +55,47 @@ public record DescribedGroup(
 
     /** Asks for one kind after the other, because each has its own request. Empty if there is no such group. Blocks. */
     public static Optional<DescribedGroup> find(Admin admin, String id) {
+        return find(admin, id, admin.describeConsumerGroups(List.of(id)).describedGroups());
+    }
+
+    /** Those of these groups that exist. The consumer groups share their requests. Blocks. */
+    public static List<DescribedGroup> findAll(Admin admin, List<String> ids) {
+        var consumers = admin.describeConsumerGroups(ids).describedGroups();
+        return ids.stream()
+                .gather(Gatherers.mapConcurrent(OTHER_KINDS_AT_ONCE, id -> find(admin, id, consumers)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<DescribedGroup> find(
+            Admin admin, String id, Map<String, KafkaFuture<ConsumerGroupDescription>> consumers) {
         List<String> ids = List.of(id);
         try {
-            return answer(admin.describeConsumerGroups(ids).all(), id)
+            return answer(consumers, id)
                     .map(DescribedGroup::of)
-                    .or(() -> newer(admin.describeShareGroups(ids).all(), id).map(DescribedGroup::of))
-                    .or(() -> newer(admin.describeStreamsGroups(ids).all(), id).map(DescribedGroup::of));
+                    .or(() -> newer(admin.describeShareGroups(ids).describedGroups(), id)
+                            .map(DescribedGroup::of))
+                    .or(() -> newer(admin.describeStreamsGroups(ids).describedGroups(), id)
+                            .map(DescribedGroup::of));
         } catch (KafkaException failure) {
             if (failure.getCause() instanceof IllegalArgumentException) {
                 // Its members are no consumers.
-                return answer(admin.describeClassicGroups(ids).all(), id).map(DescribedGroup::of);
+                return answer(admin.describeClassicGroups(ids).describedGroups(), id)
+                        .map(DescribedGroup::of);
             }
             throw failure;
         }
     }
 
-    private static <T> Optional<T> answer(KafkaFuture<Map<String, T>> asked, String id) {
+    private static <T> Optional<T> answer(Map<String, KafkaFuture<T>> asked, String id) {
         try {
-            return Optional.ofNullable(KafkaResults.result(asked).get(id));
+            return Optional.ofNullable(asked.get(id)).map(KafkaResults::result);
         } catch (GroupIdNotFoundException otherKind) {
             return Optional.empty();
         }
     }
 
-    private static <T> Optional<T> newer(KafkaFuture<Map<String, T>> asked, String id) {
+    private static <T> Optional<T> newer(Map<String, KafkaFuture<T>> asked, String id) {
         try {
             return answer(asked, id);
         } catch (UnsupportedVersionException clusterHasNone) {

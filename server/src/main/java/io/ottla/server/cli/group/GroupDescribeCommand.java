@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
         description =
                 "Show a group's members, offsets and lag, with a streams group's tasks or a share group's dead letters.")
 final class GroupDescribeCommand implements Callable<Integer> {
-    /** One client sends the requests of so many groups together. */
-    private static final int GROUPS_AT_ONCE = 64;
+    /** So many groups share their requests. */
+    private static final int GROUPS_AT_ONCE = 1_000;
 
     private final Console console;
 
@@ -66,15 +66,9 @@ final class GroupDescribeCommand implements Callable<Integer> {
                             .sorted()
                             .toList()
                     : names;
-            // A group may go between the list and its description.
             List<GroupReport> groups = wanted.stream()
-                    .gather(Gatherers.mapConcurrent(
-                            GROUPS_AT_ONCE,
-                            name -> all
-                                    ? DescribedGroup.find(admin, name)
-                                    : Optional.of(Groups.existing(cluster, admin, name))))
-                    .flatMap(Optional::stream)
-                    .gather(Gatherers.mapConcurrent(GROUPS_AT_ONCE, group -> report(admin, group)))
+                    .gather(Gatherers.windowFixed(GROUPS_AT_ONCE))
+                    .flatMap(some -> reports(admin, some))
                     .toList();
             output.print(console.out(), groups, out -> groups.forEach(group -> group.print(out)));
             GroupReset.hiddenTopics(admin).ifPresent(console.err()::println);
@@ -82,17 +76,24 @@ final class GroupDescribeCommand implements Callable<Integer> {
         return 0;
     }
 
-    private GroupReport report(Admin admin, DescribedGroup group) {
+    private Stream<GroupReport> reports(Admin admin, List<String> ids) {
+        // A group may go between the list and its description.
+        List<DescribedGroup> groups = all
+                ? DescribedGroup.findAll(admin, ids)
+                : ids.stream().map(id -> Groups.existing(cluster, admin, id)).toList();
+        GroupOffsets offsets = new GroupOffsets(admin, groups);
+        return groups.stream().map(group -> report(admin, group, offsets));
+    }
+
+    private GroupReport report(Admin admin, DescribedGroup group, GroupOffsets offsets) {
         if (group.state().equals("NotReady")) {
             console.err().println(whyNotReady(admin, group));
         }
         if (!group.isShared()) {
-            return GroupReport.of(admin, group, _ -> Optional.empty(), List.of());
+            return GroupReport.of(admin, group, offsets, _ -> Optional.empty(), List.of());
         }
-        // Each queue opens connections of its own.
-        synchronized (this) {
-            return GroupReport.of(admin, group, deliveries.of(cluster, admin, group.id(), console), jobs(group.id()));
-        }
+        return GroupReport.of(
+                admin, group, offsets, deliveries.of(cluster, admin, group.id(), console), jobs(group.id()));
     }
 
     private List<QueueCounts.Partition> jobs(String group) {

@@ -1,8 +1,6 @@
 package io.ottla.server.cli.group;
 
-import io.ottla.admin.Partitions;
 import io.ottla.admin.group.DescribedGroup;
-import io.ottla.admin.group.GroupPositions;
 import io.ottla.admin.group.PartitionLag;
 import io.ottla.admin.group.QueueCounts;
 import io.ottla.admin.topic.DeadLetterTopic;
@@ -10,23 +8,18 @@ import io.ottla.limits.conventions.KeyWaits;
 import io.ottla.server.cli.group.DeliveryOptions.Deliveries;
 import io.ottla.server.cli.output.Table;
 import io.ottla.server.cli.output.Words;
-import io.ottla.server.cli.topic.Topics;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -72,24 +65,18 @@ record GroupReport(
             @Nullable String note,
             @Nullable Deliveries deliveries) {}
 
-    /** Asks the cluster. */
+    /** Asks the cluster for the dead letters of a share group. */
     static GroupReport of(
             Admin admin,
             DescribedGroup group,
+            GroupOffsets offsets,
             Function<TopicPartition, Optional<Deliveries>> deliveries,
             List<QueueCounts.Partition> counted) {
         Map<TopicPartition, String> owners = new HashMap<>();
         group.members().forEach(member -> member.partitions().forEach(partition -> owners.put(partition, member.id())));
-        GroupPositions positions = GroupPositions.read(admin, group.id(), group.isShared());
-        Set<TopicPartition> all =
-                new TreeSet<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
-        all.addAll(existing(admin, owners.keySet()));
-        all.addAll(positions.offsets().keySet());
-        Map<TopicPartition, Long> starts = Topics.offsets(admin, all, OffsetSpec.earliest());
-        Map<TopicPartition, Long> ends = Topics.offsets(admin, all, OffsetSpec.latest());
         List<Partition> partitions = new ArrayList<>();
-        for (TopicPartition id : all) {
-            PartitionLag place = positions.place(id, starts.get(id), ends.get(id));
+        for (TopicPartition id : offsets.partitionsOf(group)) {
+            PartitionLag place = offsets.place(group, id);
             // A share group's partition may be with several members.
             partitions.add(new Partition(
                     id.topic(),
@@ -152,17 +139,6 @@ record GroupReport(
                 + "; dropped: " + dropped.rejected() + " rejected, " + dropped.deliveryLimit()
                 + " at the delivery limit, "
                 + dropped.retention() + " by retention";
-    }
-
-    /** The source topics of one subtopology may differ in size, so a task need not have a partition in each. ACLs may hide a topic. */
-    private static List<TopicPartition> existing(Admin admin, Set<TopicPartition> partitions) {
-        Map<String, Integer> sizes = new HashMap<>();
-        Partitions.existing(
-                        admin, partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()))
-                .forEach(topic -> sizes.put(topic.name(), topic.partitions().size()));
-        return partitions.stream()
-                .filter(one -> one.partition() < sizes.getOrDefault(one.topic(), 0))
-                .toList();
     }
 
     void print(PrintStream out) {
