@@ -36,6 +36,15 @@ public final class RecordDecoder {
     private @Nullable DescribedMessage valueMessage;
     private String context = "";
 
+    /** Those of the last record. Each lookup would otherwise build and hash a name. */
+    private Subjects subjects = new Subjects("", "");
+
+    private record Subjects(String context, String topic, String ofKeys, String ofValues) {
+        Subjects(String context, String topic) {
+            this(context, topic, context + topic + "-key", context + topic + "-value");
+        }
+    }
+
     /**
      * A decoder for a node.
      *
@@ -197,7 +206,10 @@ public final class RecordDecoder {
     }
 
     private String subject(ConsumerRecord<?, ?> record, boolean key) {
-        return context + record.topic() + (key ? "-key" : "-value");
+        if (!record.topic().equals(subjects.topic()) || !context.equals(subjects.context())) {
+            subjects = new Subjects(context, record.topic());
+        }
+        return key ? subjects.ofKeys() : subjects.ofValues();
     }
 
     private static Payload show(TopicFormat format, ConsumerRecord<byte[], byte[]> record, boolean key) {

@@ -14,7 +14,6 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
-import java.util.Map;
 import java.util.OptionalLong;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class AvroTimes {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final long SECONDS_PER_DAY = 86_400;
-    private static final Map<String, Long> UNITS_PER_SECOND =
-            Map.of("millis", 1_000L, "micros", 1_000_000L, "nanos", NANOS_PER_SECOND);
 
     private enum Kind {
         DATE("date", "a date such as 2026-12-26"),
@@ -143,6 +140,8 @@ final class AvroTimes {
 
     private static long unitsPerSecond(Schema type) {
         String name = AvroMeanings.name(type);
-        return UNITS_PER_SECOND.getOrDefault(name.substring(name.lastIndexOf('-') + 1), 1L);
+        return name.endsWith("-millis")
+                ? 1_000
+                : name.endsWith("-micros") ? 1_000_000 : name.endsWith("-nanos") ? NANOS_PER_SECOND : 1;
     }
 }

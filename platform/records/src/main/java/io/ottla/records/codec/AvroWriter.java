@@ -45,8 +45,8 @@ final class AvroWriter {
     /** By path, the name of the type that the value had in the schema that it came from. */
     private final Map<String, String> formerTypes;
 
-    /** Gets the path and the type's name of each value. */
-    private final BiConsumer<String, String> written;
+    /** Gets the path and the type of each value. */
+    private final BiConsumer<String, Schema> written;
 
     private final Form form;
     private int failedAttempts;
@@ -59,7 +59,7 @@ final class AvroWriter {
         STRICT
     }
 
-    private AvroWriter(Form form, Map<String, String> formerTypes, BiConsumer<String, String> written) {
+    private AvroWriter(Form form, Map<String, String> formerTypes, BiConsumer<String, Schema> written) {
         this.form = form;
         this.formerTypes = formerTypes;
         this.written = written;
@@ -81,7 +81,8 @@ final class AvroWriter {
     static byte[] rewrite(Schema schema, JsonNode value, Schema former) {
         Map<String, String> types = new HashMap<>();
         try {
-            new AvroWriter(Form.PLAIN, Map.of(), types::put).bytes(former, value, "");
+            new AvroWriter(Form.PLAIN, Map.of(), (path, type) -> types.put(path, type.getFullName()))
+                    .bytes(former, value, "");
         } catch (UnfitData edited) {
             // The types up to the edit still count.
         }
@@ -99,7 +100,7 @@ final class AvroWriter {
     }
 
     private void value(Schema type, JsonNode value, String path, BinaryEncoder out) throws IOException {
-        written.accept(path, type.getFullName());
+        written.accept(path, type);
         switch (type.getType()) {
             case RECORD -> fields(type, DebeziumTypes.fields(type, value, path), path, out);
             case UNION -> union(type, value, path, out);

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -44,7 +43,8 @@ public final class JsonData {
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
-    private static final ObjectReader STRICT = MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
+    private static final ObjectReader STRICT =
+            MAPPER.readerFor(JsonNode.class).with(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
 
     private JsonData() {}
 
@@ -109,7 +109,7 @@ public final class JsonData {
      */
     public static JsonNode require(String text) {
         try {
-            JsonNode node = MAPPER.readTree(new SignedZeros(STRICT.createParser(text)));
+            JsonNode node = STRICT.readTree(new SignedZeros(STRICT.createParser(text)));
             if (node == null) {
                 throw new UnfitData("the text is empty, but must be JSON");
             }
@@ -119,7 +119,7 @@ public final class JsonData {
             String line = at == null || at.getLineNr() < 2 ? "" : "line " + at.getLineNr() + ", ";
             String place = at == null ? "" : " at " + line + "column " + at.getColumnNr();
             throw new UnfitData("the text is not JSON" + place + ": "
-                    + e.getOriginalMessage().replaceAll(" \\((start marker|bound as).*", ""));
+                    + e.getOriginalMessage().replaceAll(" (\\(start marker|\\(bound as|for `ObjectNode`).*", ""));
         } catch (NumberFormatException e) {
             throw new UnfitData("the text has a number that is too large");
         } catch (IOException e) {

@@ -101,7 +101,8 @@ public final class JsonLines {
     }
 
     /**
-     * The record in a line. Only {@code value} is required. The partition and the timestamp are negative where the line has none.
+     * The record in a line. Only {@code value} is required. The partition is negative where the line has none. The record has no
+     * {@link #timestamp}, which is costly to parse and seldom needed.
      *
      * @throws UnfitData with the field that is wrong
      */
@@ -122,7 +123,7 @@ public final class JsonLines {
                 line.path("topic").asText(""),
                 line.path("partition").asInt(-1),
                 line.path("offset").asLong(-1),
-                timestamp(line.path("timestamp")),
+                ConsumerRecord.NO_TIMESTAMP,
                 TimestampType.CREATE_TIME,
                 ConsumerRecord.NULL_SIZE,
                 ConsumerRecord.NULL_SIZE,
@@ -140,7 +141,13 @@ public final class JsonLines {
         return Bytes.isIn(value) ? Bytes.of(value, field) : JsonData.text(value).getBytes(UTF_8);
     }
 
-    private static long timestamp(JsonNode value) {
+    /**
+     * The timestamp in a line; negative if it has none.
+     *
+     * @throws UnfitData if it is no time
+     */
+    public static long timestamp(JsonNode line) {
+        JsonNode value = line.path("timestamp");
         try {
             return value.isTextual()
                     ? OffsetDateTime.parse(value.asText()).toInstant().toEpochMilli()

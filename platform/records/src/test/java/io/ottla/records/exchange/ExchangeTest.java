@@ -39,7 +39,7 @@ class ExchangeTest {
         assertThat(read.key()).isNull();
         assertThat(read.value()).isEqualTo(bytes);
         assertThat(read.headers()).isEqualTo(record.headers());
-        assertThat(read.timestamp()).isEqualTo(record.timestamp());
+        assertThat(JsonLines.timestamp(JsonData.require(line))).isEqualTo(record.timestamp());
     }
 
     @Test

@@ -70,10 +70,11 @@ final class ReplayOptions {
                 ? DeadLetters.restored(read, topic, partitions)
                 : new ProducerRecord<>(
                         topic, keepPartition ? read.partition() : null, read.key(), read.value(), read.headers());
+        long timestamp = keepTime ? JsonLines.timestamp(line) : -1;
         return new ProducerRecord<>(
                 topic,
                 record.partition(),
-                keepTime && read.timestamp() >= 0 ? read.timestamp() : null,
+                timestamp >= 0 ? timestamp : null,
                 data(line, "key", record.key(), schemas.usesSchema(true) && !keepsKey),
                 data(line, "value", record.value(), schemas.usesSchema(false)),
                 record.headers());
