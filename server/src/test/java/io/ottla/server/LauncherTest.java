@@ -93,7 +93,7 @@ class LauncherTest {
         assertThat(box.run("start").out())
                 .contains("-Xms2g", "-Xmx2g", "-XX:+UseG1GC", "-Da=b", "-Dc=d")
                 .doesNotContain("-Xmx1g", "-XX:+UseSerialGC")
-                .noneMatch(option -> option.startsWith("-XX:Tier"));
+                .noneMatch(option -> option.contains("Inline"));
     }
 
     @ParameterizedTest

@@ -38,13 +38,16 @@ final class Presented {
     }
 
     static Optional<X509Certificate> certificate(HttpRequest request) {
-        return request.getAttribute(AttributeKeys.sslSession).flatMap(info -> {
-            try {
-                return Optional.of((X509Certificate) info.getSession().getPeerCertificates()[0]);
-            } catch (SSLPeerUnverifiedException noCertificate) {
-                return Optional.empty();
-            }
-        });
+        // A plain connection has a session without a protocol, which would cost each request an exception.
+        return request.getAttribute(AttributeKeys.sslSession)
+                .filter(info -> !info.getSession().getProtocol().equals("NONE"))
+                .flatMap(info -> {
+                    try {
+                        return Optional.of((X509Certificate) info.getSession().getPeerCertificates()[0]);
+                    } catch (SSLPeerUnverifiedException noCertificate) {
+                        return Optional.empty();
+                    }
+                });
     }
 
     /** Whether its certificate is outside its dates. A resumed session or an open connection outlasts the handshake's check. */
