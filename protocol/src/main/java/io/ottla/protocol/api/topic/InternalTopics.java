@@ -61,6 +61,8 @@ final class InternalTopics {
                         TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT,
                         TopicConfig.DELETE_RETENTION_MS_CONFIG, "86400000",
                         TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, "1",
+                        // Beside many pending records, the cancelled ones would never make the log dirty enough.
+                        TopicConfig.MAX_COMPACTION_LAG_MS_CONFIG, "86400000",
                         TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(16 << 20),
                         TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, Long.toString(Long.MAX_VALUE),
                         // A restore goes back to before the newest tombstones, and needs their records.

@@ -224,7 +224,8 @@ class MetadataHandlerTest {
         node.publish(new MetadataEvent.FeatureChanged("ottla.version", level));
         assertThat(only(ask(12, request)).partitions()).hasSize(1);
         assertThat(node.image().config(io.ottla.actors.metadata.ConfigResource.topic(ScheduledTopic.NAME)))
-                .containsEntry("cleanup.policy", "compact");
+                .containsEntry("cleanup.policy", "compact")
+                .containsEntry("max.compaction.lag.ms", "86400000");
     }
 
     @Test
