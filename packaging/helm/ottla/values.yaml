@@ -19,7 +19,7 @@ settings: {}
 backup:
   # Such as s3://bucket/prefix. Empty: no backup.
   url: ""
-  # A Secret with the key "key", which encrypts users and passwords. Keep a copy outside Kubernetes.
+  # A Secret with the key "key", which encrypts the records, users and passwords. Keep a copy outside Kubernetes.
   keySecret: ""
 
 storage:
