@@ -33,8 +33,9 @@ record Ceiling(List<Pool> pools, double pauseMicros) {
             OTTLA.network(),
             "kafka-producer-network-thread-ottla-rest-producer",
             OTTLA.producers(),
+            // One round serves all records that wait, so more records lengthen this thread's rounds and never fill it.
             "ottla-write-ahead",
-            1);
+            Ceilings.CORES);
 
     /** Threads whose names differ only in numbers. {@code limitingMicros} is the part of the work that one of them must do. */
     record Pool(String name, double micros, double busiestMicros, double limitingMicros) {}
