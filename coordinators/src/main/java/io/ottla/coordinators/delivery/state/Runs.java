@@ -3,7 +3,7 @@ package io.ottla.coordinators.delivery.state;
 import io.ottla.coordinators.share.state.DeliveryState;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -20,7 +20,7 @@ final class Runs {
             Comparator.comparingLong((Run run) -> run.standing().untilMs()).thenComparingLong(Run::first));
 
     /** The first offsets of the runs that the coordinator may lack, each with the number of the change that has put it. */
-    private final Map<Long, Long> unstored = new HashMap<>();
+    private final Map<Long, Long> unstored = new LinkedHashMap<>();
 
     private long changes;
     private long complete;
