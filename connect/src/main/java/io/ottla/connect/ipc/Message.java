@@ -87,8 +87,8 @@ public sealed interface Message extends PipeMessage {
     /** A task runs with secrets that have changed since. */
     record SecretsChanged(Unit unit) implements Message {}
 
-    /** A thread of this connector ran out of memory. The process exits next. */
-    record OutOfMemory(String connector) implements Message {
+    /** The worker ran out of memory, and exits next. It names the connector to blame, if it knows one. */
+    record OutOfMemory(@Nullable String connector) implements Message {
         /** The exit code of a worker that ran out of memory. */
         public static final int EXIT_CODE = 3;
 

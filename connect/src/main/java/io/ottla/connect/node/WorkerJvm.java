@@ -30,6 +30,9 @@ final class WorkerJvm {
     private static final Set<Integer> KILLED =
             Set.of(129, 130, 137, 143, Message.Lease.SILENCE_EXIT_CODE, Message.Released.BLOCKED_EXIT_CODE);
 
+    /** A JVM with a full heap can take minutes to halt, because that waits for each thread that wants a collection. */
+    private static final Duration HALT_LIMIT = Duration.ofSeconds(1);
+
     private static final long EXIT_MARGIN_MS = 2_000;
     private static final long LEASE_EVERY_MS = 1_000;
     private static final long BEANS_VALID_MS = 30_000;
@@ -43,7 +46,7 @@ final class WorkerJvm {
     private long leaseEndMs = Long.MIN_VALUE;
     private long leaseSentMs;
 
-    private volatile @Nullable String outOfMemory;
+    private volatile Message.@Nullable OutOfMemory outOfMemory;
     private volatile List<Beans.Value> beans = List.of();
     private volatile long beansAtMs;
 
@@ -127,8 +130,10 @@ final class WorkerJvm {
 
     /** The connector that ran out of memory, else the one changed last. Empty if the process was killed from outside. */
     Optional<String> suspect() {
-        boolean fatal = !child.failedToStart() && (!KILLED.contains(child.exitCode()) || child.wasHung());
+        boolean fatal = !child.failedToStart()
+                && (!KILLED.contains(child.exitCode()) || child.wasHung() || outOfMemory != null);
         return Optional.ofNullable(outOfMemory)
+                .map(Message.OutOfMemory::connector)
                 .or(() -> assigned.assignments().stream()
                         .filter(assignment -> fatal)
                         .max(Comparator.comparingLong(Assignment::version))
@@ -169,7 +174,8 @@ final class WorkerJvm {
             beans = published.values();
             beansAtMs = Threads.nowMs();
         } else if (received instanceof Message.OutOfMemory notice) {
-            outOfMemory = notice.connector();
+            outOfMemory = notice;
+            var _ = child.killAfter(HALT_LIMIT);
         } else if (received instanceof Message message) {
             events.receive(message, pipe);
         }

@@ -7,10 +7,14 @@ import com.sun.management.ThreadMXBean;
 import io.ottla.connect.ipc.Message;
 import io.ottla.parts.worker.Pipe;
 import io.ottla.parts.worker.Threads;
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,9 +30,12 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
     /** Encoded in advance, because nothing can be allocated later. Threads that a plugin starts inherit it. */
     private static final InheritableThreadLocal<byte[]> NOTICE = new InheritableThreadLocal<>();
 
+    private static final byte[] NO_SUSPECT = Pipe.encode(new Message.OutOfMemory(null));
+
     private final Pipe node;
     private final Map<String, ConnectorThreads> groups = new ConcurrentHashMap<>();
     private volatile byte @Nullable [] topAllocator;
+    private final AtomicLong samples = new AtomicLong();
 
     private static final class ConnectorThreads extends ThreadGroup {
         final byte[] notice;
@@ -71,6 +78,7 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         HeapGauge heap = new HeapGauge();
         Allocations allocations = new Allocations();
+        Threads.daemon("connect-collections", this::watchCollections).start();
         while (true) {
             Threads.pause(SAMPLE_MS);
             long[] ids = threads.getAllThreadIds();
@@ -81,6 +89,25 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
                     .map(group -> group.notice)
                     .orElse(null);
             if (heap.isExhausted()) {
+                exit(topAllocator, Message.OutOfMemory.EXIT_CODE);
+            }
+            samples.incrementAndGet();
+        }
+    }
+
+    /** A sample needs memory, so a full heap can hold it up. This loop allocates nothing; even {@code Thread.sleep} would. */
+    private void watchCollections() {
+        var collectors = ManagementFactory.getGarbageCollectorMXBeans().toArray(GarbageCollectorMXBean[]::new);
+        CollectorStall stall = new CollectorStall();
+        while (true) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SAMPLE_MS));
+            long collections = 0;
+            long collectedMs = 0;
+            for (GarbageCollectorMXBean collector : collectors) {
+                collections += collector.getCollectionCount();
+                collectedMs += collector.getCollectionTime();
+            }
+            if (stall.isStalled(samples.get(), collections, collectedMs)) {
                 exit(topAllocator, Message.OutOfMemory.EXIT_CODE);
             }
         }
@@ -125,9 +152,10 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
             if (cause instanceof OutOfMemoryError) {
                 String message = cause.getMessage();
-
+                byte[] suspect = usedBytes() > HeapGauge.FULL_BYTES ? topAllocator : null;
+                // Without a suspect, the connector of the current thread is blamed.
                 exit(
-                        usedBytes() > HeapGauge.FULL_BYTES ? topAllocator : null,
+                        suspect == null ? NOTICE.get() : suspect,
                         message != null && message.contains(NO_THREAD)
                                 ? Message.OutOfMemory.THREADS_EXIT_CODE
                                 : Message.OutOfMemory.EXIT_CODE);
@@ -136,13 +164,9 @@ final class MemoryGuard implements Thread.UncaughtExceptionHandler {
         }
     }
 
-    /** Without a suspect, the connector of the current thread is blamed. */
-    private synchronized void exit(byte @Nullable [] suspect, int code) {
+    private synchronized void exit(byte @Nullable [] notice, int code) {
         try {
-            byte[] notice = suspect == null ? NOTICE.get() : suspect;
-            if (notice != null) {
-                node.write(notice);
-            }
+            node.write(notice == null ? NO_SUSPECT : notice);
         } finally {
             Runtime.getRuntime().halt(code);
         }

@@ -146,8 +146,13 @@ public final class ChildJvm {
     public CompletableFuture<?> stop() {
         pipe.send(new PipeMessage.Stop());
         pipe.finish();
+        return killAfter(command.stopTimeout());
+    }
+
+    /** Kills the child unless it exits within the limit. Does not block. */
+    public CompletableFuture<?> killAfter(Duration limit) {
         return process.onExit()
-                .completeOnTimeout(process, command.stopTimeout().toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(process, limit.toMillis(), TimeUnit.MILLISECONDS)
                 .thenRun(this::kill);
     }
 
