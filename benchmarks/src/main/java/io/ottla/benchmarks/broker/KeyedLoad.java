@@ -94,6 +94,7 @@ public final class KeyedLoad {
     private void sample() throws IOException {
         Window window = window();
         recorder.add("broker_cpu_us_per_record", window.micros(window.used().broker()));
+        recorder.add("kernel_us_per_record", window.micros(window.used().kernel()));
         recorder.add("without_jit_us_per_record", window.micros(window.used().withoutCompiler()));
         recorder.add(
                 "wake_ups_per_record",

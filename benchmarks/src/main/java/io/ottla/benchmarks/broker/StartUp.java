@@ -24,7 +24,6 @@ import org.apache.kafka.common.errors.TopicExistsException;
 public final class StartUp {
     private static final TopicPartition PARTITION = new TopicPartition("first", 0);
     private static final Duration POLL = Duration.ofMillis(50);
-    private static final int FIRST_JDK_WITH_AOT_CACHE = 25;
 
     private StartUp() {}
 
@@ -38,9 +37,6 @@ public final class StartUp {
     }
 
     private static void measure(Run run, int nodes, boolean withLoad) throws Exception {
-        if (Runtime.version().feature() >= FIRST_JDK_WITH_AOT_CACHE) {
-            run.nameAfterJdk();
-        }
         for (int round = 1; round <= run.rounds(3); round++) {
             for (String product : run.brokers(round)) {
                 try (Cluster cluster =

@@ -57,13 +57,14 @@ public final class Sustained {
         return run.recorder(broker.name(), workload.name());
     }
 
-    /** The kernel's threads write back what a broker does not force itself. That is no noise here, but a part of the cost. */
+    /** The kernel's threads write back what a broker does not force itself. That is a part of the cost. */
     private static void record(Samples.Recorder recorder, Sample sample) {
         recorder.add("records_per_s", 1000 * sample.records() / sample.ms());
         recorder.add("broker_cpu_s_per_GB", sample.used().broker() / sample.gigabytes());
         recorder.add(
                 "with_kernel_cpu_s_per_GB",
-                (sample.used().broker() + sample.used().others()) / sample.gigabytes());
+                (sample.used().broker() + sample.used().kernel()) / sample.gigabytes());
+        recorder.noise(sample.used().othersPercent());
     }
 
     private Sample sample(long bytes) throws Exception {

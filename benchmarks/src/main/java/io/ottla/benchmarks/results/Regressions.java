@@ -24,6 +24,8 @@ public final class Regressions {
         Results published = Files.exists(file) ? Results.read(file) : new Results(measured.name(), Map.of(), List.of());
         // In a sample of seconds, p99.9 depends on a handful of records.
         List<Figure> checked = published.own().stream()
+                // The peer with other settings, such as kafka-fsync, says nothing about this build.
+                .filter(figure -> !figure.product().startsWith(published.peer()))
                 .filter(figure -> published.ratio(figure).orElse(0.0) > 0
                         && !figure.metric().contains("p99.9")
                         && !figure.metric().equals(JIT_PERCENT))

@@ -23,8 +23,11 @@ public record Results(String name, Map<String, String> facts, List<Figure> figur
     /** The name of a peer that is another build of Ottla. */
     public static final String OTHER_BUILD = "other";
 
-    /** The share of the machine that other work may take during a run that counts. */
-    public static final double MAX_NOISE_PERCENT = 10;
+    /**
+     * The share of the machine that other work may take during a run that counts. The hypervisor's time is such work, and a broker's own
+     * fsyncs to a virtual disk cause up to a tenth.
+     */
+    public static final double MAX_NOISE_PERCENT = 15;
 
     private static final String EXTENSION = ".tsv";
 

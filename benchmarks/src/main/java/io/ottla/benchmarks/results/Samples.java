@@ -37,6 +37,7 @@ public final class Samples {
 
         /** The percent of the machine that other work took during one round. */
         public void noise(double percent) {
+            System.err.println(this + " " + Results.NOISE + " " + Figure.rounded(percent));
             append(noise, new Key(product, workload, ""), percent);
         }
 

@@ -29,13 +29,13 @@ public final class Run implements AutoCloseable {
     static final long NEEDED_BYTES = 6L << 30;
     private static final int PORTS = 500;
 
+    private final String name;
     private final Options options;
     private final Path folder;
     private final Path work;
     private final Samples samples = new Samples();
     private final Map<String, String> facts = new LinkedHashMap<>();
     private final Thread cleanUp = new Thread(this::stopAndDelete);
-    private String name;
     private int usedPorts;
 
     /** Logs and traces go into {@code folder}. */
@@ -221,11 +221,6 @@ public final class Run implements AutoCloseable {
 
     public Samples.Recorder recorder(String product, String workload) {
         return samples.of(product, workload);
-    }
-
-    /** Gives the results of this JDK a name of their own. */
-    public void nameAfterJdk() {
-        name += "-jdk" + Runtime.version().feature();
     }
 
     public Results results() throws IOException, InterruptedException {

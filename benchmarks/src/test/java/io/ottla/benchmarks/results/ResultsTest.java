@@ -83,11 +83,11 @@ class ResultsTest {
                 .asString()
                 .contains("--smoke");
 
-        DoubleStream.of(1, 11, 12).forEach(samples.of("kafka", "fetch")::noise);
+        DoubleStream.of(1, 16, 17).forEach(samples.of("kafka", "fetch")::noise);
         assertThat(samples.results("throughput", Map.of()).objection())
                 .get()
                 .asString()
-                .contains("11.0 %");
+                .contains("16.0 %");
     }
 
     @Test
