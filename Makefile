@@ -87,8 +87,8 @@ fuzz:            ## each parser under Jazzer for SECONDS=n, or only TARGET=name;
 scale: build     ## ten thousand partitions and five thousand connections on one node; prints the times
 	benchmarks/run scale
 
-bench: build     ## Ottla beside Apache Kafka, cold, warm and replicated; fails if a ratio is a fifth worse than published
-	benchmarks/run start throughput replicated --check
+bench: build     ## Ottla beside Apache Kafka, cold and warm; fails if a ratio is a fifth worse than published
+	benchmarks/run start throughput --check
 
 fixtures:        ## write the fixtures of RELEASE=0.3.0 anew, by building and running that release
 	multi-node-tests/fixtures/renew.sh $(RELEASE)

@@ -50,7 +50,7 @@ class ResultsTest {
         "throughput, produce-100B, records_per_s, 0.83, 0.84",
         "throughput, fetch, broker_cpu_s_per_GB, 1.21, 0.5",
         "throughput, end-to-end, p50_ms, 1.21, 1.19",
-        "replicated, replicate-1KiB, records_per_s, 0.83, 2"
+        "sustained, 12-partitions, records_per_s, 0.83, 2"
     })
     void theCheckFailsOnlyForAPathThatIsSlowerByAFifth(
             String name, String workload, String metric, double slower, double tolerated) throws IOException {
@@ -63,8 +63,20 @@ class ResultsTest {
     }
 
     @Test
+    void theCheckLeavesOutThePeerWithOtherSettings() throws IOException {
+        Results published = Results.read(Results.file(PUBLISHED, "sustained"));
+        List<Figure> fewer = published.figures().stream()
+                .filter(figure -> !figure.product().equals("kafka-fsync"))
+                .toList();
+
+        assertThat(fewer).hasSizeLessThan(published.figures().size());
+        assertThat(Regressions.of(new Results("sustained", published.facts(), fewer), PUBLISHED))
+                .isEmpty();
+    }
+
+    @Test
     void theCheckFailsWithoutFiguresToCompare() throws IOException {
-        Results empty = new Results("replicated", Map.of(Results.PEER, "kafka"), List.of());
+        Results empty = new Results("sustained", Map.of(Results.PEER, "kafka"), List.of());
 
         assertThat(Regressions.of(empty, PUBLISHED))
                 .isNotEmpty()
