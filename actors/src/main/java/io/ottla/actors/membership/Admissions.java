@@ -49,13 +49,20 @@ final class Admissions {
 
     private IdOwners.Outcome decide(IdOwners.Claimant asking, Optional<Integer> wanted) {
         if (wanted.isEmpty()) {
-            Set<Integer> taken = new HashSet<>(Set.of(core.nodeId()));
-            core.directory().brokers().forEach(broker -> taken.add(broker.id()));
-            return owners.any(asking, taken, core.nowMs());
+            return owners.any(asking, takenIds(), core.nowMs());
         }
         return wanted.get() == core.nodeId()
                 ? new IdOwners.Refuse(core.nodeId(), core.self().address())
                 : owners.wanted(wanted.get(), asking, view(), core.nowMs());
+    }
+
+    /** Founders and voters have their ids before they register. */
+    private Set<Integer> takenIds() {
+        Set<Integer> taken = new HashSet<>(Set.of(core.nodeId()));
+        core.directory().brokers().forEach(broker -> taken.add(broker.id()));
+        core.founding().ifPresent(proposal -> proposal.members().forEach(founder -> taken.add(founder.nodeId())));
+        core.voters().ifPresent(known -> known.voters().forEach(voter -> taken.add(voter.nodeId())));
+        return taken;
     }
 
     /** A node that is on its way in, or a member, says who it is. */

@@ -115,7 +115,12 @@ final class MembershipCore {
     }
 
     private Optional<KnownVoters> firstVoters() {
-        return bootstrapped.valid() ? bootstrapped.proposal().map(Proposal::firstVoters) : Optional.empty();
+        return founding().map(Proposal::firstVoters);
+    }
+
+    /** How the cluster began, if this node is one of its founders. */
+    Optional<Proposal> founding() {
+        return bootstrapped.valid() ? bootstrapped.proposal() : Optional.empty();
     }
 
     ActorContext<Command> context() {

@@ -34,6 +34,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -310,6 +311,32 @@ class StrangersTest {
         });
 
         assertThat(heard).noneMatch(MembershipProtocol.Told.class::isInstance);
+    }
+
+    @Test
+    void aNewNodeDoesNotGetTheIdOfAFounderOrVoterThatHasNotJoinedYet() throws IOException {
+        List<NodeAddress> founders =
+                Stream.of(freeAddress(), freeAddress()).sorted().toList();
+        ActorSystem<Void> late = system(founders.get(1).port(), root.resolve("late"));
+        Membership.start(
+                late, new MembershipSettings(root.resolve("late"), founders, 2, Optional.of(2), Optional.empty()));
+        Membership first = Membership.start(
+                system(founders.get(0).port(), root),
+                new MembershipSettings(root, founders, 2, Optional.of(1), Optional.empty()));
+        Admission admission = get(first.admitted());
+        late.terminate();
+        get(late.getWhenTerminated());
+        voters.set(admission.firstVoters());
+        first.enter(new JournalOf(voters, admission.directoryId()));
+        get(first.entered());
+        VoterAt self = admission.firstVoters().orElseThrow().voters().getFirst();
+        voters.set(Optional.of(new KnownVoters(1, 1, List.of(self, new VoterAt(3, UUID.randomUUID(), freeAddress())))));
+
+        Membership newNode = Membership.start(
+                system(0, root.resolve("new")),
+                new MembershipSettings(root.resolve("new"), founders, 0, Optional.empty(), Optional.empty()));
+
+        assertThat(get(newNode.admitted()).nodeId()).isEqualTo(4);
     }
 
     private static NodeStatus outside(NodeAddress address, int nodeId, Optional<String> clusterId) {
