@@ -10,7 +10,6 @@ import io.ottla.storage.disk.DiskWatch;
 import io.ottla.storage.disk.Fsyncs;
 import io.ottla.storage.disk.Slowness;
 import io.ottla.storage.segment.Deletion;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,10 +143,7 @@ final class DirectoryWork implements WarningSource {
             try {
                 deletion.run();
             } catch (RuntimeException failure) {
-                boolean removedByHand = failure.getCause() instanceof NoSuchFileException;
-                if (!removedByHand) {
-                    keep(deletion, failure);
-                }
+                keep(deletion, failure);
             }
         }
         if (!due.isEmpty()) {

@@ -7,7 +7,9 @@ import io.ottla.storage.segment.Deletion;
 import io.ottla.storage.segment.PartitionFolder;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicPartition;
 
@@ -68,9 +70,15 @@ public final class DeletedFolders {
         });
     }
 
-    /** Deletes subfolders too, but not what a symbolic link among the entries points to. */
+    /** Deletes subfolders too, but not what a symbolic link among the entries points to. A missing folder counts as deleted. */
     void deleteNow(Path folder) throws IOException {
-        for (DirectoryEntry entry : disk.list(folder)) {
+        List<DirectoryEntry> entries;
+        try {
+            entries = disk.list(folder);
+        } catch (NoSuchFileException removedByHand) {
+            return;
+        }
+        for (DirectoryEntry entry : entries) {
             try {
                 disk.delete(folder.resolve(entry.name()));
             } catch (DirectoryNotEmptyException subfolder) {
