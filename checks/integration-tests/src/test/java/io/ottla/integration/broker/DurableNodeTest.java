@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,7 +107,15 @@ class DurableNodeTest {
         }
     }
 
-    private static Map<Path, byte[]> files(OperatedNodes nodes) throws IOException {
+    /** A running node renames its temporary files meanwhile. */
+    private static Map<Path, byte[]> files(OperatedNodes nodes) {
+        return Awaitility.await()
+                .ignoreExceptionsMatching(failure ->
+                        failure instanceof NoSuchFileException || failure.getCause() instanceof NoSuchFileException)
+                .until(() -> read(nodes), _ -> true);
+    }
+
+    private static Map<Path, byte[]> read(OperatedNodes nodes) throws IOException {
         Map<Path, byte[]> contents = new HashMap<>();
         try (Stream<Path> files = Files.walk(nodes.data(1).resolve("data"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
