@@ -106,6 +106,11 @@ final class Entering extends MembershipBehavior {
                 return this;
             }
             attempts.heard(new MemberAt(from.address(), from.uid()), from.members());
+            if (from.standing() == Standing.UP
+                    && !core.members().isEmpty()
+                    && attempts.isForgotten(from.members(), core.nowMs())) {
+                restart("this node was let in, but the members do not know it");
+            }
             joining.heard(from.address(), news(from));
             return step();
         }

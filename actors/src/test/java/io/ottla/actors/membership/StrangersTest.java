@@ -7,6 +7,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Join;
 import akka.cluster.typed.Leave;
 import akka.remote.RemoteActorRefProvider;
 import com.typesafe.config.ConfigFactory;
@@ -139,6 +140,26 @@ class StrangersTest {
                         "it is no member any more");
 
         get(joiner.getWhenTerminated());
+    }
+
+    /** Akka ignores each further request to join, and the members ignore the gossip of a node that they do not know. */
+    @Test
+    void aNodeThatWasLetInButIsUnknownToTheMembersEndsToBeginAnew() throws IOException {
+        NodeAddress address = freeAddress();
+        ActorSystem<Void> member = system(address.port(), root, "akka.cluster.min-nr-of-members = 3");
+        Cluster cluster = Cluster.get(member);
+        cluster.manager().tell(Join.create(cluster.selfMember().address()));
+        ActorSystem<Void> joiner = system(0, root.resolve("joiner"));
+        Membership membership = entering(joiner, address);
+        var withoutIt = new MembershipProtocol.Told(
+                upAlone(address, cluster.selfMember().uniqueAddress().longUid(), Optional.of("cluster")));
+
+        Awaitility.await().atMost(PATIENCE).until(() -> {
+            new Wire(member.classicSystem()).send(membership.address(), withoutIt);
+            return joiner.getWhenTerminated().toCompletableFuture().isDone();
+        });
+
+        assertThat(membership.entered()).isNotDone();
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Decides when a node asks a member to let it in, and when it must begin anew instead (safety rule M9). Akka's request names no
@@ -20,12 +21,15 @@ public final class JoinAttempts {
     static final long TRY_MS = 3_000;
     /** A node that was let in, but has seen nobody that is up for so long, begins anew. */
     static final long STRANDED_MS = 5_000;
+    /** Within this time the members hear of a node that one of them has let in. */
+    static final long UNKNOWN_MS = 10_000;
 
     private final MemberAt self;
     private final Map<NodeAddress, MemberAt> ofOwnCluster = new HashMap<>();
     private Optional<Asked> asked = Optional.empty();
     private int tries;
     private long upSeenAtMs;
+    private OptionalLong unknownSinceMs = OptionalLong.empty();
     private boolean begun;
 
     private record Asked(NodeAddress member, long firstMs, long lastMs) {}
@@ -72,6 +76,15 @@ public final class JoinAttempts {
      */
     public boolean isStranded(long nowMs) {
         return hasTried() && nowMs - upSeenAtMs > STRANDED_MS;
+    }
+
+    /**
+     * Takes the members that a full member names, after this node was let in. Returns whether the cluster has forgotten this node: the
+     * member that let it in has ended before it told another. Akka then lets it join only as a new incarnation.
+     */
+    public boolean isForgotten(Collection<MemberAt> named, long nowMs) {
+        unknownSinceMs = named.contains(self) ? OptionalLong.empty() : OptionalLong.of(unknownSinceMs.orElse(nowMs));
+        return nowMs - unknownSinceMs.orElse(nowMs) > UNKNOWN_MS;
     }
 
     /** Whether a quarantine by this node means that the cluster has removed this incarnation. A stranger's means nothing. */

@@ -61,6 +61,17 @@ class JoinAttemptsTest {
     }
 
     @Test
+    void isForgottenWhenNoMemberHasNamedItForTenSeconds() {
+        MemberAt formerSelf = new MemberAt(SELF.address(), 9);
+
+        assertThat(attempts.isForgotten(List.of(B), 60_000)).isFalse();
+        assertThat(attempts.isForgotten(List.of(A, B, SELF), 69_000)).isFalse();
+        assertThat(attempts.isForgotten(List.of(B), 80_000)).isFalse();
+        assertThat(attempts.isForgotten(List.of(B), 90_000)).isFalse();
+        assertThat(attempts.isForgotten(List.of(B, formerSelf), 90_001)).isTrue();
+    }
+
+    @Test
     void isStrandedWhenNobodyHasBeenUpForFiveSeconds() {
         assertThat(attempts.isStranded(60_000)).isFalse();
 
