@@ -148,6 +148,9 @@ final class HttpWorkers {
                         .header("Accept", "application/x-ndjson")
                         .build(),
                 HttpResponse.BodyHandlers.ofLines());
+        assertThat(response.statusCode())
+                .as(() -> response.uri() + " answers " + response.body().toList())
+                .isEqualTo(200);
         String id = response.headers().firstValue("Ottla-Stream-Id").orElseThrow();
         CompletableFuture<?> ended = CompletableFuture.runAsync(
                 () -> response.body()
