@@ -26,16 +26,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 
-/** The calls of a queue's HTTP workers. Each goes to a random node, as through a load balancer. Thread-safe. */
+/** The calls of a queue's HTTP workers. Each goes to a random node with the role http, as through a load balancer. Thread-safe. */
 final class HttpWorkers {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient http;
     private final ClusterOfProcesses cluster;
-    private final int nodes;
+    private final List<Integer> proxies;
     private final String name;
     private final String group;
     private final String records;
@@ -45,13 +46,20 @@ final class HttpWorkers {
         this.http = TlsPorts.httpClient(cluster.node(1).addresses().http());
         this.cluster = cluster;
         this.name = topic;
-        this.nodes = cluster.nodes().size();
+        this.proxies = IntStream.rangeClosed(1, cluster.nodes().size())
+                .filter(node -> cluster.node(node)
+                        .settings()
+                        .settings()
+                        .getOrDefault("ottla.roles", "http")
+                        .contains("http"))
+                .boxed()
+                .toList();
         this.group = "/v3/clusters/" + clusterId + "/share-groups/" + topic;
         this.records = group + "/topics/" + topic + "/records?key_format=STRING&";
     }
 
     private HttpRequest.Builder to(String path) {
-        int node = 1 + ThreadLocalRandom.current().nextInt(nodes);
+        int node = proxies.get(ThreadLocalRandom.current().nextInt(proxies.size()));
         return HttpRequest.newBuilder(
                         URI.create(TlsPorts.url(cluster.node(node).addresses().http()) + path))
                 .timeout(TIMEOUT);
