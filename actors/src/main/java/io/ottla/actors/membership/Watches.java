@@ -78,7 +78,9 @@ final class Watches {
                         member.address().host(), member.address().port()))
                 .toMat(Sink.ignore(), Keep.both())
                 .run(core.context().getSystem());
-        core.context().pipeToSelf(running.second(), (done, failure) -> new MembershipProtocol.WatchEnded(member));
+        // Akka's own stage would wait for Java's common pool.
+        var ended = running.second().thenApplyAsync(done -> done, Runnable::run);
+        core.context().pipeToSelf(ended, (done, failure) -> new MembershipProtocol.WatchEnded(member));
         return running.first();
     }
 }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.ottla.actors.controller.Controller;
@@ -94,13 +95,14 @@ final class IsrProposer extends AbstractBehavior<IsrProposer.Command> {
             List<Controller.IsrProposal> proposals = underWay.entrySet().stream()
                     .map(each -> proposal(each.getKey(), each.getValue(), brokerEpoch))
                     .toList();
-            getContext()
-                    .ask(
-                            Controller.PartitionsAltered.class,
+            ActorRef<Command> actor = getContext().getSelf();
+            // The context's own ask passes through Java's common pool, which other code in the JVM may block.
+            var _ = AskPattern.<Controller.Command, Controller.PartitionsAltered>ask(
                             controller,
-                            ANSWER_TIMEOUT,
                             replyTo -> new Controller.AlterPartitions(nodeId, brokerEpoch, proposals, replyTo),
-                            (answer, failure) -> new Answered(answer));
+                            ANSWER_TIMEOUT,
+                            getContext().getSystem().scheduler())
+                    .whenCompleteAsync((answer, failure) -> actor.tell(new Answered(answer)), Runnable::run);
         }
         return this;
     }

@@ -139,9 +139,11 @@ public final class ShareStates {
     /** Sends the requests, and repeats them for up to ten seconds while their coordinators move. The answers are in their order. */
     public CompletionStage<List<StateAnswer>> callAll(List<StateRequest> requests) {
         long deadlineMs = Uptime.ms() + REQUEST_TIMEOUT.toMillis();
+        // Akka's own stage would run the callers' callbacks on Java's common pool.
         return Source.from(requests)
                 .mapAsync(PARALLEL_CALLS, request -> callUntil(request, deadlineMs))
-                .runWith(Sink.seq(), node.system());
+                .runWith(Sink.seq(), node.system())
+                .thenApplyAsync(answers -> answers, node.system().executionContext());
     }
 
     private CompletionStage<StateAnswer> callUntil(StateRequest request, long deadlineMs) {

@@ -75,7 +75,7 @@ public final class ControllerProxy extends AbstractBehavior<Controller.Command> 
                     member -> Adapter.toClassic(context.getSystem())
                             .actorSelection(member.address() + path)
                             .resolveOne(ANSWER_WITHIN)
-                            .thenApply(Adapter::toTyped)));
+                            .thenApplyAsync(Adapter::toTyped, Runnable::run)));
         });
     }
 

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -20,6 +22,8 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +35,21 @@ class ControlledShutdownTest {
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 6;
     private static final Duration SOON = Duration.ofSeconds(20);
+
+    private final Semaphore commonPool = new Semaphore(0);
+
+    /** A user's test may keep the pool's threads, of which two cores have one. The brokers in its JVM must not need them. */
+    @BeforeEach
+    void blockTheCommonPool() {
+        for (int thread = 0; thread < ForkJoinPool.getCommonPoolParallelism(); thread++) {
+            ForkJoinPool.commonPool().execute(commonPool::acquireUninterruptibly);
+        }
+    }
+
+    @AfterEach
+    void freeTheCommonPool() {
+        commonPool.release(ForkJoinPool.getCommonPoolParallelism());
+    }
 
     @Test
     void whatABrokerLedIsLedByOthersWhenItHasStopped(OttlaCluster cluster) throws Exception {
@@ -62,7 +81,7 @@ class ControlledShutdownTest {
             AtomicBoolean ending = new AtomicBoolean();
             CountDownLatch writes = new CountDownLatch(1);
             CompletableFuture<List<Future<RecordMetadata>>> writing =
-                    CompletableFuture.supplyAsync(() -> write(cluster, writes, ending));
+                    CompletableFuture.supplyAsync(() -> write(cluster, writes, ending), Thread.ofPlatform()::start);
             writes.await();
 
             cluster.stopBroker(brokerWithoutController(admin));
