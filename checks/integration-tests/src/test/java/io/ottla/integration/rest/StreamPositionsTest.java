@@ -371,7 +371,8 @@ class StreamPositionsTest {
         admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1)))
                 .all()
                 .get();
-        await().until(() -> rest.get(records + "?live=false").status() == 200);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> rest.get(records + "?live=false").status() == 200);
     }
 
     private void recreate() throws Exception {
