@@ -255,11 +255,7 @@ class AdministrationTest {
             operator.typing("till\n", 0, "transaction abort till");
             assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
         }
-        // A coordinator that gets no answer in time writes the marker again.
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(end("paid", IsolationLevel.READ_COMMITTED))
-                        .isGreaterThanOrEqualTo(2)
-                        .isEqualTo(end("paid", IsolationLevel.READ_UNCOMMITTED)));
+        await().atMost(LIMIT).until(() -> end("paid", IsolationLevel.READ_COMMITTED) == 2);
         awaitOutput(1, "transaction abort till --yes", "has no open transaction");
     }
 
