@@ -1,6 +1,7 @@
 package io.ottla.actors.cleaning;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.limits.heap.HeapShare;
 import io.ottla.storage.compaction.CompactionOptions;
 import java.time.Duration;
 
@@ -22,7 +23,8 @@ record CleanerSettings(int threads, Duration backoff, CompactionOptions options,
         Duration backoff = Duration.ofMillis(settings.getLong("log.cleaner.backoff.ms"));
         double loadFactor = settings.getDouble("log.cleaner.io.buffer.load.factor");
         CompactionOptions options = new CompactionOptions(
-                settings.getLong("log.cleaner.dedupe.buffer.size") / sharers,
+                Math.min(settings.getLong("log.cleaner.dedupe.buffer.size"), HeapShare.COMPACTION_KEYS.bytes())
+                        / sharers,
                 Math.min(1, Math.max(LOAD_FACTOR_MIN, loadFactor)),
                 settings.getInt("log.cleaner.io.buffer.size") / sharers);
         return new CleanerSettings(

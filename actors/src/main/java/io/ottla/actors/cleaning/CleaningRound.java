@@ -5,8 +5,11 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.time.ClusterClock;
+import io.ottla.limits.heap.Allowance;
+import io.ottla.limits.heap.HeapShare;
 import io.ottla.storage.cleaning.CompactionResult;
 import io.ottla.storage.cleaning.LogCompaction;
+import io.ottla.storage.compaction.CompactionOptions;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -17,6 +20,11 @@ import org.slf4j.LoggerFactory;
 /** Finds the dirtiest log and compacts it; on a cleaner's thread. */
 final class CleaningRound implements Supplier<Boolean> {
     private static final Logger LOG = LoggerFactory.getLogger(CleaningRound.class);
+    private static final Allowance KEY_MAPS =
+            new Allowance(HeapShare.COMPACTION_KEYS, HeapShare.COMPACTION_KEYS.bytes());
+
+    /** Holds a key with the most versions. */
+    private static final long LEAST_MAP_BYTES = 2 << 20;
 
     private final PartitionRegistry partitions;
     private final Supplier<MetadataImage> metadata;
@@ -90,8 +98,7 @@ final class CleaningRound implements Supplier<Boolean> {
         }
         compaction.stampFrom(clock.forStamps().millis());
         long startMs = clock.millis();
-        CompactionResult result =
-                compaction.run(settings.options(), new CleaningPace(settings.bytesPerSecond(), stopped, watch), owner);
+        CompactionResult result = run(compaction, owner, watch);
         if (compaction.foundDiskFull()) {
             claims.foundDiskFull(replica, settings.backoff());
         } else if (result.isVoid()) {
@@ -108,6 +115,20 @@ final class CleaningRound implements Supplier<Boolean> {
                     result.recordsRead(),
                     result.keys(),
                     clock.millis() - startMs);
+        }
+    }
+
+    /** A smaller key map only makes the compaction end earlier in the log. The next one goes on from there. */
+    private CompactionResult run(LogCompaction compaction, ReplicaOwner owner, WorkWatch watch) {
+        CompactionOptions most = settings.options();
+        long mapBytes = KEY_MAPS.takeUpTo(most.mapBytes(), LEAST_MAP_BYTES);
+        try {
+            return compaction.run(
+                    new CompactionOptions(mapBytes, most.mapLoadFactor(), most.bufferBytes()),
+                    new CleaningPace(settings.bytesPerSecond(), stopped, watch),
+                    owner);
+        } finally {
+            KEY_MAPS.giveBack(mapBytes);
         }
     }
 }

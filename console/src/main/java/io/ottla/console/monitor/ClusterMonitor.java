@@ -1,5 +1,6 @@
 package io.ottla.console.monitor;
 
+import io.ottla.limits.heap.HeapAccount;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.PartContext;
 import java.util.Comparator;
@@ -21,7 +22,7 @@ public final class ClusterMonitor {
     private final ClusterFacts facts;
     private final PeerSamples peers;
     private final ReentrantLock sampling = new ReentrantLock();
-    private final LagHistory lags = new LagHistory();
+    private final LagHistory lags = new LagHistory(HeapAccount.OF_PROCESS);
     private final NavigableMap<Long, Map<String, Long>> errorsByTime = new ConcurrentSkipListMap<>();
     private final Map<Integer, TrafficHistory> trafficByNode = new ConcurrentHashMap<>();
     private volatile List<Rates> traffic = List.of();

@@ -1,6 +1,10 @@
 package io.ottla.console.monitor;
 
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
+import io.ottla.limits.heap.WorkMeters;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,8 +27,24 @@ public final class LagHistory {
     private static final int STEPS = 240;
     private static final long ABSENT = -2;
 
+    /** The values of a series, its name and its entry in the map. */
+    static final int SERIES_BYTES = STEPS * Long.BYTES + 128;
+
     private final long[] times = new long[STEPS];
     private final Map<Series, long[]> values = new HashMap<>();
+    private final WorkMeters.Meter<LagHistory> memory;
+    private volatile long bytes;
+
+    /** An empty history, which gives way when the heap is short. */
+    LagHistory(HeapAccount heap) {
+        memory = heap.work()
+                .cache(
+                        HeapShare.LAG_HISTORY,
+                        HeapShare.LAG_HISTORY.of(heap.heapBytes()),
+                        this,
+                        history -> history.bytes,
+                        LagHistory::trim);
+    }
 
     /** Names one line of history. */
     public record Series(String group, String topic, int partition) {}
@@ -35,15 +55,30 @@ public final class LagHistory {
         lags.forEach(
                 lag -> current.merge(new Series(lag.group(), lag.topic(), ALL), lag.records(), ClusterSample::addLags));
         lags.forEach(lag -> current.put(new Series(lag.group(), lag.topic(), lag.partition()), lag.records()));
-        Set<Series> kept = current.keySet().stream().limit(MAX_SERIES).collect(Collectors.toSet());
+        long most = mostSeries();
+        Set<Series> kept = current.keySet().stream().limit(most).collect(Collectors.toSet());
         kept.forEach(series -> values.computeIfAbsent(
                 series, _ -> LongStream.generate(() -> ABSENT).limit(STEPS).toArray()));
-        if (values.size() > MAX_SERIES) {
+        if (values.size() > most) {
             values.keySet().retainAll(kept);
         }
         int slot = slot(nowMs);
         times[slot] = nowMs;
         values.forEach((series, line) -> line[slot] = current.getOrDefault(series, ABSENT));
+        bytes = (long) values.size() * SERIES_BYTES;
+    }
+
+    private synchronized void trim() {
+        Set<Series> kept = values.keySet().stream()
+                .sorted(Comparator.comparing(series -> series.partition() != ALL))
+                .limit(mostSeries())
+                .collect(Collectors.toSet());
+        values.keySet().retainAll(kept);
+        bytes = (long) values.size() * SERIES_BYTES;
+    }
+
+    private long mostSeries() {
+        return Math.min(MAX_SERIES, memory.limit() / SERIES_BYTES);
     }
 
     /** The sum of the chosen series over the last hour, oldest first. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.ottla.console.monitor.ClusterMonitor.Rates;
+import io.ottla.limits.heap.HeapAccount;
+import io.ottla.limits.heap.HeapShare;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.web.health.NodeWarnings;
 import java.io.IOException;
@@ -14,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class HistoryTest {
     private static final long START = 1_800_000_000_000L;
-    private final LagHistory history = new LagHistory();
+    private final HeapAccount heap = new HeapAccount(1 << 30);
+    private final LagHistory history = new LagHistory(heap);
 
     @Test
     void lagHasGapsWhereItIsUnknownAndExpiresAfterAnHour() {
@@ -39,6 +42,27 @@ class HistoryTest {
                         .toList());
         assertThat(read(START, LagHistory.ALL)).containsExactly(new Point(START, LagHistory.MAX_SERIES + 1L));
         assertThat(read(START, LagHistory.MAX_SERIES)).containsExactly(new Point(START, null));
+    }
+
+    @Test
+    void lagGivesWayWhenTheHeapIsShortAndKeepsItsSums() {
+        List<NodeSample.Lag> lags = IntStream.range(0, 4_000)
+                .mapToObj(partition -> lag(partition, 1))
+                .toList();
+        history.add(START, lags);
+        assertThat(history.read(START, series -> series.partition() >= 0)).containsExactly(new Point(START, 4_000L));
+
+        heap.add(heap.holder(HeapShare.GROUPS, null, "team"), heap.limit());
+        heap.tend();
+
+        // A cache keeps an eighth of its fraction: 2 MiB, or 1,024 series. One of them is the sum.
+        assertThat(heap.used(HeapShare.LAG_HISTORY)).isEqualTo(2 << 20);
+        history.add(START + 15_000, lags);
+        assertThat(history.read(START + 15_000, series -> series.partition() >= 0)
+                        .getLast())
+                .isEqualTo(new Point(START + 15_000, 1_023L));
+        assertThat(read(START + 15_000, LagHistory.ALL))
+                .containsExactly(new Point(START, 4_000L), new Point(START + 15_000, 4_000L));
     }
 
     @Test

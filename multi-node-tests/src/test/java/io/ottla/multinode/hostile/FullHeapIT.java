@@ -23,12 +23,16 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.junit.jupiter.api.Tag;
@@ -122,6 +126,40 @@ class FullHeapIT {
                 });
             }
             await().atMost(PATIENCE).until(() -> gauge(team, node, "ottla_warnings{kind=\"memory\"}") == 0);
+            node.closeAndForget();
+        }
+    }
+
+    /** A key map for so many records would have 128 MiB with the default settings. */
+    @Test
+    void aNodeCompactsALogWhoseKeyMapExceedsItsHeap() {
+        int records = 5_000_000;
+        try (OttlaProcess node = OttlaProcess.start(SETTINGS.renamed("FullHeapIT-compaction")
+                        .withHeapMiB(112)
+                        .with("log.cleaner.backoff.ms", "100"));
+                Admin admin = JavaClients.admin(node.bootstrap())) {
+            JavaClients.createTopic(node.bootstrap(), "prices", 1, Map.of("segment.bytes", "1048576"));
+            try (Producer<String, String> producer =
+                    JavaClients.producer(node.bootstrap(), Map.of("batch.size", 256 << 10, "linger.ms", 100))) {
+                for (int number = 0; number < records; number++) {
+                    var _ = producer.send(new ProducerRecord<>("prices", String.valueOf(number % 1_000), ""));
+                }
+            }
+            assertThat(JavaClients.ends(node.bootstrap(), "prices").values()).containsExactly((long) records);
+
+            var compact = new AlterConfigOp(new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET);
+            get(admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "prices"), List.of(compact)))
+                    .all());
+
+            await().atMost(PATIENCE)
+                    .failFast("the node has ended", () -> !node.isAlive())
+                    .until(() -> node.log().contains("prices-0: compacted to offset"));
+            List<ConsumerRecord<String, String>> kept = JavaClients.readAll(node.bootstrap(), "prices");
+            assertThat(kept.size())
+                    .as("the records of the last segment, and one of each key")
+                    .isLessThan(150_000);
+            assertThat(kept.stream().map(ConsumerRecord::key).distinct()).hasSize(1_000);
             node.closeAndForget();
         }
     }

@@ -24,6 +24,13 @@ public final class Allowance {
         return fits;
     }
 
+    /** Takes as many of the wanted bytes as there is room for, and at least {@code least}. Returns how many it took. */
+    public synchronized long takeUpTo(long wanted, long least) {
+        long bytes = Math.min(wanted, Math.max(least, meter.limit() - taken.get()));
+        taken.addAndGet(bytes);
+        return bytes;
+    }
+
     /** Ends the use of bytes that were taken. */
     public void giveBack(long bytes) {
         taken.addAndGet(-bytes);

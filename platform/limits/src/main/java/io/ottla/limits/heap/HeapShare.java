@@ -69,10 +69,14 @@ public enum HeapShare {
     CONTRACT_CHECKS(Kind.WORK, 8),
     /** The objects of replication through the store that leaders write, and again those that followers load. */
     RELAY_OBJECTS(Kind.WORK, 16),
+    /** The key maps of compaction. */
+    COMPACTION_KEYS(Kind.WORK, 8),
     /** Each cache of parsed schemas. */
     SCHEMA_CACHES(Kind.CACHE, 16),
     /** The manifests and summaries of tiered logs. */
     TIER_INDEXES(Kind.CACHE, 32),
+    /** The console's history of lag. */
+    LAG_HISTORY(Kind.CACHE, 64),
 
     /** A decompressed record for an HTTP caller or a dead letter. */
     ONE_RECORD(Kind.ITEM, 16),
