@@ -163,10 +163,9 @@ final class ContractChecks implements Contracts, AutoCloseable {
                 : await(slowTurns, principal, () -> judge.apply(DecodeLimit.OF_NODE));
     }
 
+    /** While a turn is free, the work runs on the calling thread. A thread switch costs more than most checks. */
     private <T> T await(Turns kind, String principal, Supplier<T> work) {
-        return kind.hold(principal, threads, () -> CompletableFuture.supplyAsync(work, threads))
-                .toCompletableFuture()
-                .join();
+        return kind.run(principal, threads, work).toCompletableFuture().join();
     }
 
     /** Why contracts cannot check records, by topic. During an outage of the registry, the schemas that the node knows count. */
