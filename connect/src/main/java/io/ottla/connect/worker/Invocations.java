@@ -32,7 +32,8 @@ final class Invocations {
     void submit(Message.Invoke request) {
         try {
             Future<?> call = pool.submit(() -> node.send(reply(request)));
-            CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS).execute(() -> call.cancel(true));
+            CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                    .execute(() -> call.cancel(true));
         } catch (RejectedExecutionException full) {
             node.send(new PipeMessage.Reply(
                     request.id(), 503, ConnectJson.tree("Too many plugin calls are in progress; retry later")));
