@@ -255,7 +255,10 @@ class AdministrationTest {
             operator.typing("till\n", 0, "transaction abort till");
             assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
         }
-        await().atMost(LIMIT).until(() -> end("paid", IsolationLevel.READ_COMMITTED) == 2);
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(end("paid", IsolationLevel.READ_COMMITTED))
+                        .as("the end after one record and one marker")
+                        .isEqualTo(2));
         awaitOutput(1, "transaction abort till --yes", "has no open transaction");
     }
 
