@@ -146,10 +146,12 @@ class StrangersTest {
     @Test
     void aNodeThatWasLetInButIsUnknownToTheMembersEndsToBeginAnew() throws IOException {
         NodeAddress address = freeAddress();
-        ActorSystem<Void> member = system(address.port(), root, "akka.cluster.min-nr-of-members = 3");
+        // The node with the lower port is Akka's leader, so both need this setting.
+        String nobodyGetsUp = "akka.cluster.min-nr-of-members = 3";
+        ActorSystem<Void> member = system(address.port(), root, nobodyGetsUp);
         Cluster cluster = Cluster.get(member);
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
-        ActorSystem<Void> joiner = system(0, root.resolve("joiner"));
+        ActorSystem<Void> joiner = system(0, root.resolve("joiner"), nobodyGetsUp);
         Membership membership = entering(joiner, address);
         var withoutIt = new MembershipProtocol.Told(
                 upAlone(address, cluster.selfMember().uniqueAddress().longUid(), Optional.of("cluster")));
