@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.Folders;
 import io.ottla.multinode.harness.Ottla;
+import io.ottla.multinode.harness.OttlaProcess;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,10 +32,31 @@ final class DisasterActs {
     }
 
     /** Recovers the journal of a stopped voter. Then the silent machines boot again. */
-    static void goOnFrom(Scene scene, int survivor) {
+    private static void goOnFrom(Scene scene, int survivor) {
         List<Integer> lost = scene.others(survivor);
         recover(scene, survivor);
         lost.forEach(scene::kill);
+        scene.start(lost);
+    }
+
+    /**
+     * Like {@link #goOnFrom}, for a voter that has missed a change. The other voters refuse to join until their operator gives their
+     * newer metadata up.
+     */
+    static void goBackTo(Scene scene, int survivor, List<Integer> voters) {
+        List<Integer> lost = scene.others(survivor);
+        recover(scene, survivor);
+        lost.forEach(scene::kill);
+        for (int number : lost) {
+            if (voters.contains(number)) {
+                OttlaProcess voter = scene.node(number);
+                scene.note("start " + number + ", and give its journal up");
+                voter.relaunch();
+                assertThat(voter.awaitExit()).isEqualTo(1);
+                assertThat(voter.log()).contains("this node has newer metadata");
+                Folders.delete(voter.data().resolve("quorum"));
+            }
+        }
         scene.start(lost);
     }
 

@@ -107,6 +107,7 @@ final class StoreActs {
 
     /** The only voter that survives has missed a topic. The cluster adopts it from the store (safety rule D1). */
     static void restoreInPlace(Scene scene, int victim) {
+        List<Integer> voters = List.copyOf(scene.cluster().voters());
         int survivor = DisasterActs.voterNear(scene, victim);
         scene.stop(survivor);
         scene.goOnWithout(survivor);
@@ -117,7 +118,7 @@ final class StoreActs {
         write(scene, topic);
         flush(leader, topic);
         DisasterActs.silenceAllBut(scene, survivor);
-        DisasterActs.goOnFrom(scene, survivor);
+        DisasterActs.goBackTo(scene, survivor, voters);
         scene.watch()
                 .await(
                         "the restore of " + topic,
