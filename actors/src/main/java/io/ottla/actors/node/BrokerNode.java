@@ -195,6 +195,8 @@ public final class BrokerNode<C extends Coordination> {
                         identity.nodeId(), partitions, metadata, settings, streams.others(), checks, clusterClock));
         StallDetector stallDetector =
                 StallDetector.start(system, settings::silenceMs, stood -> actor.tell(new NodeActor.StoodStill(stood)));
+        partitions.setDoubts(new LeaderDoubts(
+                identity.nodeId(), metadata, contact, stallDetector, settings::silenceMs, Uptime::ms)::mayBeReplaced);
         watch(vitals);
         return new BrokerNode<>(
                 services, coordinators, actor, keepers, serving, stallDetector, contact, vitals, system);

@@ -11,6 +11,7 @@ import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongPredicate;
 
@@ -31,6 +32,7 @@ final class ControllerContact {
     private volatile Optional<StallReport> stalls = Optional.empty();
     private volatile List<Integer> stuckVoters = List.of();
     private volatile List<Integer> lostLeaders = List.of();
+    private volatile Set<Integer> closedBrokers = Set.of();
     private volatile long heardAtMs = Uptime.ms();
 
     /** {@code lacksMajority} tells whether a controller of this epoch runs on this node, and has not heard its voters lately. */
@@ -122,6 +124,15 @@ final class ControllerContact {
 
     void lostLeaders(List<Integer> brokers) {
         lostLeaders = brokers;
+    }
+
+    /** The brokers whose ports refuse connections. They are probed only while the controller is silent. */
+    Set<Integer> closedBrokers() {
+        return closedBrokers;
+    }
+
+    void closedBrokers(Set<Integer> brokers) {
+        closedBrokers = brokers;
     }
 
     /** The damaged logs. They are set before the node is {@link #ready}. */

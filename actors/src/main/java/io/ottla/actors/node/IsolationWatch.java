@@ -50,6 +50,11 @@ final class IsolationWatch {
         }
     }
 
+    /** The brokers whose ports refused the last probe. */
+    Set<Integer> closed() {
+        return Set.copyOf(closed);
+    }
+
     /** Probes whether the broker's ports are closed. Probing starts before the result is needed, and repeats while the controller is silent. */
     private void probe(BrokerImage broker) {
         CompletableFuture<Boolean> last = probes.get(broker.id());

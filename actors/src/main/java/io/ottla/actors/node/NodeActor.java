@@ -229,7 +229,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         Controller.BrokerRegistration answer = answered.answer();
         if (answer.error() == Errors.NONE) {
             stopLeadingIf(answer.fenced(), answer.sequenceNr());
-            Optional.ofNullable(stoodStill).ifPresent(StallDetector::confirmed);
+            Optional.ofNullable(stoodStill).ifPresent(detector -> detector.answered(answer.fenced()));
             stoodStill = null;
         }
         registration

@@ -52,6 +52,7 @@ final class SelfCheck {
         // After twice the stall time, the controller has had time to move those leaderships.
         contact.lostLeaders(stalls.unreachedFor(2 * stallMs));
         isolation.look(image, contact.heardAtMs(), nowMs, elapsedMs, stallMs);
+        contact.closedBrokers(isolation.closed());
         coordinators.resume();
     }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ public final class PartitionRegistry {
     private final RefusedBatches refusedBatches = new RefusedBatches();
 
     private volatile int isolatedLeaders;
+    private volatile Predicate<PartitionHandle> doubts = _ -> false;
     private volatile Optional<Relay> relay = Optional.empty();
     private volatile UnfinishedJobs unfinishedJobs = UnfinishedJobs.NONE;
 
@@ -64,6 +66,16 @@ public final class PartitionRegistry {
 
     public void setIsolatedLeaders(int count) {
         isolatedLeaders = count;
+    }
+
+    /** Whether this leader may have a successor with a longer log (safety rule M7). It must then tell nobody where its log ends. */
+    public boolean mayBeReplaced(PartitionHandle leader) {
+        return doubts.test(leader);
+    }
+
+    /** Sets what decides {@link #mayBeReplaced}. Call it before the node serves. */
+    public void setDoubts(Predicate<PartitionHandle> mayBeReplaced) {
+        doubts = mayBeReplaced;
     }
 
     /** The log directories in which replicas have found no space. */

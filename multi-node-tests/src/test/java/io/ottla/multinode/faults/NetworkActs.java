@@ -30,6 +30,8 @@ final class NetworkActs {
         act.cutBothWays(scene.others(victim), scene.anyOf(List.of(Loss.DROPPED, Loss.REJECTED)));
         String meanwhile = "meanwhile-" + scene.round().number();
         Runnable check = () -> {
+            scene.goOnWithout(victim);
+            ReplacedLeader.of(scene, victim).assertDeniesNoRecord();
             act.awaitIsolation();
             if (scene.hasOneAct()
                     && scene.partitionsOn(victim).stream()

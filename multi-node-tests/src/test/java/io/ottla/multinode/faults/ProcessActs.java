@@ -59,7 +59,9 @@ final class ProcessActs {
             }
         };
         return new Fault(check, () -> {
+            ReplacedLeader replaced = ReplacedLeader.of(scene, victim);
             scene.node(victim).sigcont();
+            replaced.assertDeniesNoRecord();
             if (scene.hasOneAct() && Scene.since(begun).compareTo(NEARLY_DOWNED) < 0) {
                 scene.awaitWhole();
                 scene.note("restarts of the controller's node: " + restarts.assertOnlyOfController());

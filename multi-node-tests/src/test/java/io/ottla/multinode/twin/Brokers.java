@@ -3,6 +3,7 @@ package io.ottla.multinode.twin;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Peers;
+import io.ottla.multinode.harness.Wire;
 import io.ottla.multinode.kafka.ApacheKafka;
 import java.io.File;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.ottla.multinode.twin;
 
+import io.ottla.multinode.harness.Wire;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,5 +1,6 @@
 package io.ottla.multinode.twin;
 
+import io.ottla.multinode.harness.Wire;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiMessage;

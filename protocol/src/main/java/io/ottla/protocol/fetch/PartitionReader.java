@@ -82,6 +82,9 @@ public final class PartitionReader {
                     consumer.committedOnly(),
                     budget);
             if (read.isPresent()) {
+                if (isAhead(position, log, read.get()) && !replicas.knowsTheEnd(replica)) {
+                    break;
+                }
                 nearer.ifPresent(read.get().data()::setPreferredReadReplica);
                 if (consumer.isLink()) {
                     CopyFacts.tell(read.get(), log, position.offset(), false);
@@ -90,6 +93,13 @@ public final class PartitionReader {
             }
         }
         return LogReader.failed(position.key(), topic.name(), Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    /** Whether the read says that the consumer has records which this log lacks. */
+    private static boolean isAhead(FetchPosition position, LogView log, PartitionRead read) {
+        return read.data().divergingEpoch().epoch() >= 0
+                || (read.data().errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()
+                        && position.offset() >= log.logStartOffset());
     }
 
     private boolean isInSync(TopicImage topic, int partition) {

@@ -36,6 +36,19 @@ public final class Replicas {
         return find(topic, partition, knownEpoch, false);
     }
 
+    /** Like {@link #leader}, for a question about the log's end. */
+    public Lookup leaderThatKnowsTheEnd(TopicImage topic, int partition, int knownEpoch) {
+        Lookup found = leader(topic, partition, knownEpoch);
+        return found instanceof Lookup.Leader replica && !knowsTheEnd(replica)
+                ? new Lookup.Refused(Errors.NOT_LEADER_OR_FOLLOWER)
+                : found;
+    }
+
+    /** Whether no other replica can have given a client records beyond this one's log. Clients reset their positions by its word. */
+    public boolean knowsTheEnd(Lookup.Leader replica) {
+        return replica.view().leads() && !registry.mayBeReplaced(replica.handle());
+    }
+
     /**
      * The replica of a partition that is here, if it may serve.
      *

@@ -20,6 +20,10 @@ public final class StallDetector {
     private static final long NANOS_IN_MS = 1_000_000L;
 
     private static final long LONGEST_REST_NANOS = 1_000_000_000L;
+
+    /** After so many of the longest beats, the node has read all that was sent to it during a pause. */
+    private static final int BEATS_TO_WAKE = 3;
+
     private static final Duration EVERY = Duration.ofMillis(300);
 
     /** A detector that never reports a pause, for a server that no cluster could fence. */
@@ -34,6 +38,8 @@ public final class StallDetector {
     private volatile long lastBeatNanos;
     private volatile long lastBeatDayMs;
     private volatile long restsSinceNanos;
+    private volatile long wokeAtNanos;
+    private volatile boolean mayBeFenced;
 
     /** A detector for a machine that is never suspended. */
     public StallDetector(LongSupplier nanoClock, Consumer<StallDetector> ask) {
@@ -45,7 +51,7 @@ public final class StallDetector {
      *
      * @param nanoClock the monotonic clock
      * @param dayClockMs the wall clock, which goes on while the machine is suspended
-     * @param ask asks the controller; {@link #confirmed} is called with its answer
+     * @param ask asks the controller; {@link #answered} is called with its answer
      */
     StallDetector(LongSupplier nanoClock, LongSupplier dayClockMs, Consumer<StallDetector> ask) {
         this.nanoClock = nanoClock;
@@ -79,8 +85,15 @@ public final class StallDetector {
         if (!stoodStill(now)) {
             return true;
         }
+        woke(now);
         rest(now);
         return false;
+    }
+
+    /** Whether a pause has ended in the last 3 s by default, and the controller has not said since that the node is unfenced. */
+    public boolean hasJustWoken() {
+        long now = nanoClock.getAsLong();
+        return stoodStill(now) || (mayBeFenced && now - wokeAtNanos < BEATS_TO_WAKE * longestBeatMs * NANOS_IN_MS);
     }
 
     /** Runs this as soon as the node may serve, on any thread; at once if it may. */
@@ -98,17 +111,25 @@ public final class StallDetector {
     void beat() {
         long now = nanoClock.getAsLong();
         boolean stoodStill = stoodStill(now);
+        if (stoodStill) {
+            woke(now);
+        }
         lastBeatNanos = now;
         lastBeatDayMs = dayClockMs.getAsLong();
         if (resting && now - restsSinceNanos >= LONGEST_REST_NANOS) {
-            confirmed();
+            serve();
         } else if (!resting && stoodStill) {
             rest(now);
         }
     }
 
-    /** Ends the wait for the controller, and runs the waiting actions. */
-    public void confirmed() {
+    /** Takes the controller's answer, which ends the wait. */
+    public void answered(boolean fenced) {
+        mayBeFenced = fenced;
+        serve();
+    }
+
+    private void serve() {
         List<Runnable> due;
         synchronized (waiting) {
             lastBeatNanos = nanoClock.getAsLong();
@@ -123,6 +144,11 @@ public final class StallDetector {
     private boolean stoodStill(long now) {
         return now - lastBeatNanos > longestBeatMs * NANOS_IN_MS
                 || dayClockMs.getAsLong() - lastBeatDayMs > longestBeatMs;
+    }
+
+    private void woke(long now) {
+        wokeAtNanos = now;
+        mayBeFenced = true;
     }
 
     private void rest(long now) {

@@ -18,9 +18,20 @@ public record Isolation(int nodeId, long controllerSilenceMs, long limitMs, Set<
         if (partition.leader() != nodeId || controllerSilenceMs < limitMs) {
             return false;
         }
-        List<Integer> rivals = partition.isr().stream()
+        List<Integer> rivals = rivals(partition);
+        return !rivals.isEmpty() && rivals.stream().allMatch(id -> followerSilenceMs.applyAsLong(id) >= limitMs);
+    }
+
+    /** Whether another replica leads the partition, or could have been elected without this node hearing of it. */
+    public boolean mayBeReplaced(PartitionImage partition, IntToLongFunction followerSilenceMs) {
+        return partition.leader() != nodeId
+                || (controllerSilenceMs >= limitMs
+                        && rivals(partition).stream().anyMatch(id -> followerSilenceMs.applyAsLong(id) >= limitMs));
+    }
+
+    private List<Integer> rivals(PartitionImage partition) {
+        return partition.isr().stream()
                 .filter(id -> id != nodeId && !closed.contains(id))
                 .toList();
-        return !rivals.isEmpty() && rivals.stream().allMatch(id -> followerSilenceMs.applyAsLong(id) >= limitMs);
     }
 }

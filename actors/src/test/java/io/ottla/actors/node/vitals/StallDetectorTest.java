@@ -33,7 +33,7 @@ class StallDetectorTest {
         assertThat(asked).hasValue(1);
         assertThat(served).hasValue(0);
 
-        stallDetector.confirmed();
+        stallDetector.answered(false);
         assertThat(served).hasValue(1);
         assertThat(stallDetector.lives()).isTrue();
     }
@@ -46,7 +46,7 @@ class StallDetectorTest {
 
         assertThat(stallDetector.lives()).isFalse();
         assertThat(asked).hasValue(1);
-        stallDetector.confirmed();
+        stallDetector.answered(false);
         assertThat(stallDetector.lives()).isTrue();
     }
 
@@ -85,6 +85,34 @@ class StallDetectorTest {
         assertThat(stallDetector.lives()).isTrue();
         assertThat(served).hasValue(1);
         assertThat(asked).hasValue(1);
+    }
+
+    @Test
+    void itHasJustWokenUntilTheControllerSaysThatItIsUnfenced() {
+        assertThat(stallDetector.hasJustWoken()).isFalse();
+        pass(5_000);
+        assertThat(stallDetector.hasJustWoken()).isTrue();
+        stallDetector.beat();
+
+        stallDetector.answered(true);
+        assertThat(stallDetector.hasJustWoken()).isTrue();
+        stallDetector.answered(false);
+        assertThat(stallDetector.hasJustWoken()).isFalse();
+    }
+
+    @Test
+    void withoutAnAnswerItHasJustWokenForThreeSecondsAfterItsLastPause() {
+        pass(5_000);
+        stallDetector.beat();
+        pass(5_000);
+
+        for (int beat = 0; beat < 10; beat++) {
+            stallDetector.beat();
+            assertThat(stallDetector.hasJustWoken()).isTrue();
+            pass(300);
+        }
+
+        assertThat(stallDetector.hasJustWoken()).isFalse();
     }
 
     @Test

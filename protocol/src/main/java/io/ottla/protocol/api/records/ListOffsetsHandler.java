@@ -152,7 +152,11 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         if (topic.isEmpty()) {
             return failed(partition, Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
-        Lookup found = replicas.leader(topic.orElseThrow(), partition.partitionIndex(), partition.currentLeaderEpoch());
+        int index = partition.partitionIndex();
+        Lookup found = OffsetQuery.dependsOnEnd(partition.timestamp())
+                        && request.replicaId() == ListOffsetsRequest.CONSUMER_REPLICA_ID
+                ? replicas.leaderThatKnowsTheEnd(topic.get(), index, partition.currentLeaderEpoch())
+                : replicas.leader(topic.get(), index, partition.currentLeaderEpoch());
         if (found instanceof Lookup.Refused refused) {
             return failed(partition, refused.error());
         }

@@ -71,7 +71,8 @@ final class OffsetForLeaderEpochHandler
         if (topic.isEmpty()) {
             return failed(partition, Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
-        Lookup found = replicas.leader(topic.get(), partition.partition(), partition.currentLeaderEpoch());
+        Lookup found =
+                replicas.leaderThatKnowsTheEnd(topic.get(), partition.partition(), partition.currentLeaderEpoch());
         if (found instanceof Lookup.Refused refused) {
             return failed(partition, refused.error());
         }

@@ -63,6 +63,11 @@ record OffsetQuery(PartitionView view, long end, boolean forConsumer) {
         return timestamp >= 0 || timestamp == ListOffsetsRequest.MAX_TIMESTAMP;
     }
 
+    /** Whether more records could change the answer for this timestamp. */
+    static boolean dependsOnEnd(long timestamp) {
+        return timestamp == ListOffsetsRequest.LATEST_TIMESTAMP || readsDisk(timestamp);
+    }
+
     /** Looks up a time in milliseconds, or one of Kafka's special timestamps. Times are looked for on the disk alone. */
     Found find(long timestamp) {
         LogView log = view.log();

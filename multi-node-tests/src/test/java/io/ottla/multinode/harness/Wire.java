@@ -1,4 +1,4 @@
-package io.ottla.multinode.twin;
+package io.ottla.multinode.harness;
 
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import org.apache.kafka.common.requests.ResponseHeader;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to one broker that sends a request of any version and returns the response as it came. Not thread-safe. */
-final class Wire implements AutoCloseable {
+public final class Wire implements AutoCloseable {
     private static final int RESPONSE_WITHIN_MS = 60_000;
 
     private final String host;
@@ -23,15 +23,15 @@ final class Wire implements AutoCloseable {
     private @Nullable Socket socket;
     private int correlationId;
 
-    Wire(String bootstrap) {
+    public Wire(String bootstrap) {
         int colon = bootstrap.lastIndexOf(':');
         this.host = bootstrap.substring(0, colon);
         this.port = Integer.parseInt(bootstrap.substring(colon + 1));
     }
 
     /** Sends a request and waits for its response. After a failure the next call connects again. */
-    ApiMessage call(ApiMessage request, short version) throws IOException {
-        RequestHeader header = new RequestHeader(ApiKeys.forId(request.apiKey()), version, "twin", ++correlationId);
+    public ApiMessage call(ApiMessage request, short version) throws IOException {
+        RequestHeader header = new RequestHeader(ApiKeys.forId(request.apiKey()), version, "wire", ++correlationId);
         ByteBuffer bytes = RequestUtils.serialize(header.data(), header.headerVersion(), request, version);
         ByteBuffer frame;
         try {
