@@ -52,6 +52,11 @@ public interface ClientConnection {
     /** Notes that the client asked for a partition that another node leads. Any thread may call it. */
     default void askedWrongLeader(TopicPartition partition, int leader, int leaderEpoch) {}
 
+    /** Whether {@link #askedWrongLeader} was called for this partition. A connection remembers one partition at a time. */
+    default boolean hasAskedWrongLeader(TopicPartition partition) {
+        return false;
+    }
+
     /** The node's metadata may be stale (safety rule M12). Has the client ask another node next time. Any thread may call it. */
     default void sendElsewhere() {}
 

@@ -229,6 +229,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
         }
     }
 
+    @Override
+    public boolean hasAskedWrongLeader(TopicPartition partition) {
+        return misrouting.watches(partition);
+    }
+
     /** Reads no more requests and closes when all those under way are answered. */
     ChannelFuture drain() {
         tasks.onEventLoop(() -> enter(Phase.DRAINING));

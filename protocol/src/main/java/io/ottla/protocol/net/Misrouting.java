@@ -34,4 +34,9 @@ final class Misrouting {
         }
         return false;
     }
+
+    /** Whether this is the partition that is watched. */
+    synchronized boolean watches(TopicPartition partition) {
+        return watched != null && watched.partition().equals(partition);
+    }
 }

@@ -68,6 +68,10 @@ public final class Replicas {
         if (followerToo && view.leaderEpoch() >= 0 && refusal == Errors.NOT_LEADER_OR_FOLLOWER) {
             return new Lookup.Leader(handle.get(), view);
         }
+        if (refusal == Errors.UNKNOWN_LEADER_EPOCH && registry.isolatedLeaders() > 0) {
+            // Kafka's consumer would wait for this node to learn of the epoch (safety rule M12).
+            return new Lookup.Refused(Errors.NOT_LEADER_OR_FOLLOWER);
+        }
         return refusal == Errors.NONE ? new Lookup.Leader(handle.get(), view) : new Lookup.Refused(refusal);
     }
 

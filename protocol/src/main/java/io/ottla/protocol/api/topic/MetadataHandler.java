@@ -103,7 +103,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
 
     private MetadataResponseData answer(
             ClusterView cluster, RequestContext context, MetadataRequestData request, Map<String, Errors> absences) {
-        MetadataTopics topics = new MetadataTopics(cluster, request, context.version(), absences);
+        MetadataTopics topics = new MetadataTopics(cluster, request, context, absences);
         MetadataResponseTopicCollection described = new MetadataResponseTopicCollection();
         if (isAll(context, request)) {
             topics.all().forEach(described::mustAdd);

@@ -2,13 +2,16 @@ package io.ottla.protocol.api.topic;
 
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.protocol.api.ClientConnection;
 import io.ottla.protocol.api.ClusterView;
+import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.TopicNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -16,12 +19,14 @@ import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** The topics of a Metadata response, each with its error or its partitions. */
 final class MetadataTopics {
     private static final int FIRST_WITH_LISTENER_NOT_FOUND = 6;
 
     private final ClusterView cluster;
+    private final ClientConnection connection;
     private final Map<String, Errors> absences;
     private final boolean withOperations;
     private final boolean hideMissingReplicas;
@@ -32,7 +37,10 @@ final class MetadataTopics {
      *
      * @param absences why topics that were to be created are not there
      */
-    MetadataTopics(ClusterView cluster, MetadataRequestData request, short version, Map<String, Errors> absences) {
+    MetadataTopics(
+            ClusterView cluster, MetadataRequestData request, RequestContext context, Map<String, Errors> absences) {
+        short version = context.version();
+        this.connection = context.connection();
         this.cluster = cluster;
         this.absences = absences;
         this.withOperations = request.includeTopicAuthorizedOperations();
@@ -122,7 +130,7 @@ final class MetadataTopics {
         if (knowsListenerNotFound && state.leaderLacksListener()) {
             error = Errors.LISTENER_NOT_FOUND;
         }
-        return new MetadataResponsePartition()
+        MetadataResponsePartition told = new MetadataResponsePartition()
                 .setErrorCode(error.code())
                 .setPartitionIndex(partition.partition())
                 .setLeaderId(state.leader())
@@ -130,6 +138,20 @@ final class MetadataTopics {
                 .setReplicaNodes(replicas)
                 .setIsrNodes(isr)
                 .setOfflineReplicas(state.offlineReplicas());
+        return mayKnowLaterEpoch(topic, partition)
+                ? told.setErrorCode(Errors.LEADER_NOT_AVAILABLE.code())
+                        .setLeaderId(PartitionImage.NO_LEADER)
+                        .setLeaderEpoch(RecordBatch.NO_PARTITION_LEADER_EPOCH)
+                : told;
+    }
+
+    /**
+     * Whether the client may have heard of an election of this node that the node has missed (safety rule M12). It would ignore an answer
+     * with an older epoch, and keep asking here.
+     */
+    private boolean mayKnowLaterEpoch(String topic, PartitionImage partition) {
+        return cluster.broker().partitions().isolatedLeaders() > 0
+                && connection.hasAskedWrongLeader(new TopicPartition(topic, partition.partition()));
     }
 
     private List<Integer> listed(PartitionState state, List<Integer> brokers) {
