@@ -41,7 +41,7 @@ final class FaultRun {
         try {
             plan.chapters().forEach(this::play);
         } catch (RuntimeException | AssertionError failure) {
-            tell("failed; the logs and thread dumps are in " + stage.keepEvidence());
+            tell("failed; the logs and thread dumps are in " + stage.keepEvidence() + ": " + failure);
             throw new AssertionError(
                     failure + "\n" + String.join("\n", story) + "\nrepeat with: " + plan.command(), failure);
         }
