@@ -10,7 +10,8 @@ import java.util.Optional;
 
 /**
  * Detects that this node was removed from the cluster without notice (safety rule M4). If a majority of the voters is
- * in a cluster without it, the actor system terminates and the node restarts as a new incarnation.
+ * in a cluster without it, or if only its return makes a majority, the actor system terminates and the node restarts as a new
+ * incarnation.
  */
 final class ExclusionCheck {
     private static final long ASK_FOR_MS = 10_000;
@@ -42,7 +43,10 @@ final class ExclusionCheck {
     void quarantinedBy(MemberAt incarnation) {
         begin();
         recordQuarantine(incarnation);
-        exclusion.ifPresent(this::endIfCertain);
+        exclusion.ifPresent(open -> {
+            open.quarantinedBy(incarnation.address());
+            endIfCertain(open);
+        });
     }
 
     /**
@@ -85,6 +89,9 @@ final class ExclusionCheck {
         exclusion.ifPresent(open -> {
             if (core.nowMs() - sinceMs > ASK_FOR_MS) {
                 exclusion = Optional.empty();
+                if (!ending && open.blocksMajority(core.nowMs(), quarantinedPeers, core.directoryId())) {
+                    end();
+                }
                 return;
             }
             for (VoterAt voter : open.voters()) {

@@ -167,7 +167,16 @@ public final class ClusterOfProcesses implements AutoCloseable {
 
     /** The node that runs the controller, as the journal's quorum tells. */
     public int controller() {
-        try (Admin admin = JavaClients.admin(bootstrap())) {
+        return controllerAt(bootstrap());
+    }
+
+    /** The same, for the brokers that count as alive for this node. */
+    public int controllerSeenBy(int number) {
+        return controllerAt(node(number).bootstrap());
+    }
+
+    private int controllerAt(String bootstrap) {
+        try (Admin admin = JavaClients.admin(bootstrap)) {
             return Awaitility.await("controller of " + settings.name())
                     .atMost(WITHIN)
                     .ignoreExceptionsInstanceOf(KafkaException.class)

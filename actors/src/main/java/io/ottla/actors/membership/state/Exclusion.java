@@ -2,9 +2,13 @@ package io.ottla.actors.membership.state;
 
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.VoterAt;
+import io.ottla.actors.remote.NodeAddress;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -17,6 +21,7 @@ public final class Exclusion {
     private static final long FRESH_MS = 3_000;
 
     private final Map<UUID, Word> words = new HashMap<>();
+    private final Set<NodeAddress> quarantiners = new HashSet<>();
     private KnownVoters newest;
 
     /** A doubt, with the newest voters that this node knows of. */
@@ -44,17 +49,53 @@ public final class Exclusion {
         words.put(directoryId, new Word(nodeId, withoutMe, nowMs));
     }
 
+    /** The node at this address has quarantined this one. */
+    public void quarantinedBy(NodeAddress address) {
+        if (newest.voters().stream().anyMatch(voter -> voter.address().equals(address))) {
+            quarantiners.add(address);
+        }
+    }
+
     /** Whether a majority is without this incarnation: says so, or cannot say anything to this node any more. */
     public boolean isCertain(long nowMs, QuarantinedPeers quarantinedPeers) {
-        words.values().removeIf(word -> nowMs - word.atMs() > FRESH_MS);
+        forgetOldWords(nowMs);
         long without = newest.voters().stream()
                 .filter(voter -> quarantinedPeers.holds(voter.address()) || saysWithoutMe(voter))
                 .count();
         return without >= newest.majority();
     }
 
+    /**
+     * Whether a majority needs the voters that have gone on without this incarnation, and would have one with them. Then nobody has a
+     * majority until this node restarts. Ask when the voters have had time to answer.
+     *
+     * @param ownDirectory the id of this node's folder, by which it may be a voter
+     */
+    public boolean blocksMajority(long nowMs, QuarantinedPeers quarantinedPeers, UUID ownDirectory) {
+        forgetOldWords(nowMs);
+        int with = 0;
+        int without = 0;
+        for (VoterAt voter : newest.voters()) {
+            // A voter that this node has downed may be dead.
+            if (saysWithoutMe(voter)
+                    || (quarantiners.contains(voter.address()) && quarantinedPeers.holds(voter.address()))) {
+                without++;
+            } else if (voter.directoryId().equals(ownDirectory) || wordOf(voter).isPresent()) {
+                with++;
+            }
+        }
+        return with < newest.majority() && with + without >= newest.majority();
+    }
+
+    private void forgetOldWords(long nowMs) {
+        words.values().removeIf(word -> nowMs - word.atMs() > FRESH_MS);
+    }
+
     private boolean saysWithoutMe(VoterAt voter) {
-        Word word = words.get(voter.directoryId());
-        return word != null && word.nodeId() == voter.nodeId() && word.withoutMe();
+        return wordOf(voter).filter(Word::withoutMe).isPresent();
+    }
+
+    private Optional<Word> wordOf(VoterAt voter) {
+        return Optional.ofNullable(words.get(voter.directoryId())).filter(word -> word.nodeId() == voter.nodeId());
     }
 }

@@ -84,6 +84,55 @@ class ExclusionTest {
         assertThat(exclusion.isCertain(0, quarantinedPeers)).isTrue();
     }
 
+    @Test
+    void oneVotersQuarantineIsEnoughWhileTheThirdIsSilent() {
+        quarantinedBy(2);
+        assertThat(blocksMajority(0)).isTrue();
+
+        says(3, false, THREE);
+
+        assertThat(blocksMajority(3_000)).isFalse();
+        assertThat(blocksMajority(3_001)).isTrue();
+    }
+
+    @Test
+    void theLastNodeStaysAfterOneVoterWasDownedAndTheOtherHasLeft() {
+        quarantinedPeers.add(incarnation(2, 20));
+        quarantinedBy(3);
+        quarantinedPeers.takesLeave(incarnation(3, 30));
+
+        assertThat(blocksMajority(0)).isFalse();
+    }
+
+    @Test
+    void aQuarantineCountsNoMoreWhenItsNodeHasRestarted() {
+        quarantinedBy(2);
+        quarantinedPeers.heard(List.of(incarnation(2, 21)));
+
+        assertThat(blocksMajority(0)).isFalse();
+    }
+
+    @Test
+    void aNodeStaysWhileItsReturnWouldMakeNoMajority() {
+        KnownVoters five = voters(2, 1, 2, 3, 4, 5);
+        says(2, true, five);
+        assertThat(blocksMajority(0)).isFalse();
+
+        says(3, false, five);
+
+        assertThat(blocksMajority(0)).isTrue();
+    }
+
+    private void quarantinedBy(int voter) {
+        quarantinedPeers.add(incarnation(voter, 10L * voter));
+        exclusion.quarantinedBy(Nodes.address(voter));
+    }
+
+    /** For node 1. */
+    private boolean blocksMajority(long nowMs) {
+        return exclusion.blocksMajority(nowMs, quarantinedPeers, Nodes.directory(1));
+    }
+
     private static MemberAt incarnation(int node, long uid) {
         return new MemberAt(Nodes.address(node), uid);
     }
