@@ -33,6 +33,7 @@ import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.node.extension.OutboundFactory;
 import io.ottla.actors.node.extension.OutboundStreams;
+import io.ottla.actors.node.vitals.LeaderDoubts;
 import io.ottla.actors.node.vitals.StallDetector;
 import io.ottla.actors.node.vitals.VitalActor;
 import io.ottla.actors.node.vitals.Vitals;
@@ -196,7 +197,13 @@ public final class BrokerNode<C extends Coordination> {
         StallDetector stallDetector =
                 StallDetector.start(system, settings::silenceMs, stood -> actor.tell(new NodeActor.StoodStill(stood)));
         partitions.setDoubts(new LeaderDoubts(
-                identity.nodeId(), metadata, contact, stallDetector, settings::silenceMs, Uptime::ms)::mayBeReplaced);
+                identity.nodeId(),
+                metadata,
+                contact::heardAtMs,
+                contact::closedBrokers,
+                stallDetector,
+                settings::silenceMs,
+                Uptime::ms)::mayBeReplaced);
         watch(vitals);
         return new BrokerNode<>(
                 services, coordinators, actor, keepers, serving, stallDetector, contact, vitals, system);

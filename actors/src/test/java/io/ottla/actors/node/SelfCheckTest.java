@@ -14,6 +14,7 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.MetadataUpdate;
+import io.ottla.actors.node.vitals.LeaderDoubts;
 import io.ottla.actors.node.vitals.StallDetector;
 import io.ottla.actors.partition.IsrProposals;
 import io.ottla.actors.partition.LeaderFeed;
@@ -420,7 +421,14 @@ class SelfCheckTest {
     }
 
     private LeaderDoubts doubts(StallDetector pauses) {
-        return new LeaderDoubts(1, parts.metadata(), contact, pauses, parts.settings()::silenceMs, () -> nowMs);
+        return new LeaderDoubts(
+                1,
+                parts.metadata(),
+                contact::heardAtMs,
+                contact::closedBrokers,
+                pauses,
+                parts.settings()::silenceMs,
+                () -> nowMs);
     }
 
     private void hangFirstDirectory() {
