@@ -51,8 +51,10 @@ class DrainOnNodeTest {
             Path holder = Files.exists(first.resolve("orders-0")) ? first : second;
             String directory = "1:" + holder;
 
-            CompletableFuture<CapturedCli> drain =
-                    CompletableFuture.supplyAsync(() -> run(node, 1, "cluster", "balance", "--drain-dir", directory));
+            CompletableFuture<CapturedCli> drain = CompletableFuture.supplyAsync(
+                    () -> run(node, 1, "cluster", "balance", "--drain-dir", directory),
+                    // On two cores, the common pool has one thread.
+                    Thread.ofPlatform()::start);
             await().until(() -> run(node, 0, "cluster", "balance").out().contains("running"));
             assertThat(run(node, 0, "cluster", "balance", "--cancel").err()).contains("--uncordon " + directory);
             assertThat(drain.get().err()).contains("the drain was stopped, with 1 replica left");
