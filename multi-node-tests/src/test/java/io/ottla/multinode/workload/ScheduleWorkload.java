@@ -43,6 +43,7 @@ public final class ScheduleWorkload implements Load {
     private static final int LONGEST_DELAY_MS = 8_000;
     private static final int CHANGE_EVERY = 5;
     private static final int CHANGE_AFTER = 40;
+    private static final int CANCELLATIONS_PER_SEGMENT = 3_000;
 
     private final String topic;
     private final Workload.Traffic traffic;
@@ -197,13 +198,25 @@ public final class ScheduleWorkload implements Load {
         assertThat(values(one -> one.changedMs().get() < one.dueMs()).filter(distinct::contains))
                 .as("changed in time, and delivered")
                 .isEmpty();
+        if (compacts) {
+            awaitCompaction();
+        }
+    }
+
+    /** The tombstones of a backlog may all lie in the active segment, which is never compacted. So cancellations fill that first. */
+    private void awaitCompaction() {
+        try (Producer<String, String> producer = JavaClients.producer(traffic.bootstrap(), Map.of())) {
+            for (long unknown = -CANCELLATIONS_PER_SEGMENT; unknown < 0; unknown++) {
+                send(producer, unknown, null, "cancel", "true", () -> {});
+            }
+        }
+        assertThat(violations).isEmpty();
         await("the compaction of " + SCHEDULED)
                 .atMost(ClusterOfProcesses.WITHIN)
-                .until(() -> !compacts
-                        || JavaClients.readAll(traffic.bootstrap(), SCHEDULED).stream()
-                                        .filter(one -> one.value() != null)
-                                        .count()
-                                < 2_500);
+                .until(() -> JavaClients.readAll(traffic.bootstrap(), SCHEDULED).stream()
+                                .filter(one -> one.value() != null)
+                                .count()
+                        < 2_500);
     }
 
     private Stream<String> values(Predicate<Sent> wanted) {
