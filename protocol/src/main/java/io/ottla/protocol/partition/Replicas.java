@@ -44,7 +44,7 @@ public final class Replicas {
                 : found;
     }
 
-    /** Whether no other replica can have given a client records beyond this one's log. Clients reset their positions by its word. */
+    /** Whether no in-sync replica can have been elected and given a client records beyond this one's log. Clients reset their positions by its word. */
     public boolean knowsTheEnd(Lookup.Leader replica) {
         return replica.view().leads() && !registry.mayBeReplaced(replica.handle());
     }

@@ -30,7 +30,7 @@ public record LeaderDoubts(
         Isolation isolation = new Isolation(
                 nodeId,
                 hears ? nowMs - controllerHeardAtMs.getAsLong() : Long.MAX_VALUE,
-                silenceMs.getAsLong() * 2 / 3,
+                StallDetector.doubtAfterMs(silenceMs.getAsLong()),
                 closedBrokers.get());
         return leader.in(metadata.image())
                 .map(partition -> isolation.mayBeReplaced(

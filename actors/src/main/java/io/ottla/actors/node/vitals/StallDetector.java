@@ -69,11 +69,16 @@ public final class StallDetector {
                         EVERY,
                         EVERY,
                         () -> {
-                            stallDetector.longestBeatMs = silenceMs.getAsLong() * 2 / 3;
+                            stallDetector.longestBeatMs = doubtAfterMs(silenceMs.getAsLong());
                             stallDetector.beat();
                         },
                         system.executionContext());
         return stallDetector;
+    }
+
+    /** How long a node can go unheard and be sure that it is not fenced. The last third of the silence is for a heartbeat's way. */
+    static long doubtAfterMs(long silenceMs) {
+        return silenceMs * 2 / 3;
     }
 
     /** Whether the node may serve: it has not been paused, or the controller has answered since, or the wait for that answer has timed out. */
