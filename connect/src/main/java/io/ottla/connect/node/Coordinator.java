@@ -255,7 +255,11 @@ public final class Coordinator {
                 .toList();
         // A lost unit must be abandoned before the new assignments stop it cleanly.
         renewLeases(suspended);
-        workers.assign(next, keptPlugins.folders(connectors), !connectors.isEmpty());
+        if (suspended) {
+            workers.suspend();
+        } else {
+            workers.assign(next, keptPlugins.folders(connectors), !connectors.isEmpty());
+        }
         generations.advance(connectors, gate.open());
         checkSecrets(connectors);
     }

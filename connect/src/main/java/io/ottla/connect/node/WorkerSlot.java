@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -30,7 +31,10 @@ final class WorkerSlot {
     /** The process that was last asked to exit. Its tasks may commit until it has. */
     private @Nullable WorkerJvm stopping;
 
-    /** For each assigned unit, how many exits of the process it has seen. */
+    /** The units that an exit concerns: those assigned, or those that were before the node's suspension. */
+    private Set<Unit> own = Set.of();
+
+    /** For each own unit, how many exits of the process it has seen. */
     private final Map<Unit, Integer> exits = new HashMap<>();
 
     private final Map<Unit, Message.Runs> failedRuns = new HashMap<>();
@@ -57,7 +61,7 @@ final class WorkerSlot {
         jvm = null;
         Optional<String> suspect = exited.suspect();
         lastExit = exited.exitReason();
-        assignments.forEach(assignment -> exits.merge(assignment.unit(), 1, Integer::sum));
+        own.forEach(unit -> exits.merge(unit, 1, Integer::sum));
         failedRuns.clear();
         exited.failedRuns().forEach(runs -> failedRuns.put(runs.unit(), runs));
         restart.exited(lastExit, exited.uptimeMs());
@@ -84,10 +88,14 @@ final class WorkerSlot {
         }
     }
 
-    void assign(Message.Assign next) {
+    /** A suspended node keeps the failures of its units, because they may run here again. */
+    void assign(Message.Assign next, boolean suspended) {
         assignments = next.assignments();
-        exits.keySet().retainAll(assignments.stream().map(Assignment::unit).collect(Collectors.toSet()));
-        failedRuns.keySet().retainAll(exits.keySet());
+        if (!suspended) {
+            own = assignments.stream().map(Assignment::unit).collect(Collectors.toSet());
+            exits.keySet().retainAll(own);
+            failedRuns.keySet().retainAll(exits.keySet());
+        }
         if (jvm != null || restart.remainingMs() == 0) {
             started().assign(next);
         }

@@ -35,6 +35,7 @@ public final class Workers {
     private List<Assignment> assignments = List.of();
     private Map<String, List<String>> pluginFolders = Map.of();
     private boolean standby;
+    private boolean suspended;
     private long neededUntilMs = Long.MIN_VALUE;
     private boolean closed;
 
@@ -78,6 +79,17 @@ public final class Workers {
 
     /** Sets what runs here. On standby, the shared process runs even without units, to take some over quickly. */
     synchronized void assign(List<Assignment> next, Map<String, List<String>> keptFolders, boolean onStandby) {
+        suspended = false;
+        run(next, keptFolders, onStandby);
+    }
+
+    /** Stops all units until the next {@link #assign}. Their failures and their isolation are kept. */
+    synchronized void suspend() {
+        suspended = true;
+        run(List.of(), Map.of(), false);
+    }
+
+    private void run(List<Assignment> next, Map<String, List<String>> keptFolders, boolean onStandby) {
         pluginFolders = keptFolders;
         assignments = owners.withLogins(next);
         counters.assigned(next.stream().map(Assignment::unit).collect(Collectors.toSet()));
@@ -104,20 +116,23 @@ public final class Workers {
             neededUntilMs = Threads.nowMs() + IDLE_MS;
         }
         if (Threads.nowMs() < neededUntilMs) {
-            shared.assign(new Message.Assign(
-                    assignmentsOf(name -> !isolated.containsKey(name)), levels.names(), pluginFolders));
+            assignTo(shared, assignmentsOf(name -> !isolated.containsKey(name)));
         } else {
             shared.stop();
         }
         Map.copyOf(isolated).forEach((name, slot) -> {
             List<Assignment> own = assignmentsOf(name::equals);
-            if (own.isEmpty() && slot.reports().isEmpty()) {
+            if (!suspended && own.isEmpty() && slot.reports().isEmpty()) {
                 slot.stop();
                 isolated.remove(name);
             } else {
-                slot.assign(new Message.Assign(own, levels.names(), pluginFolders));
+                assignTo(slot, own);
             }
         });
+    }
+
+    private void assignTo(WorkerSlot slot, List<Assignment> own) {
+        slot.assign(new Message.Assign(own, levels.names(), pluginFolders), suspended);
     }
 
     WorkerCounters counters() {

@@ -32,13 +32,17 @@ class HungNodeIT {
         NODE.process().sigstop();
         try {
             await().atMost(ClusterOfProcesses.WITHIN).until(() -> !source.has("fault-stop-runtime"));
+            // The node wakes to an exit and to its own suspension at once.
+            await().until(() -> Workers.of(NODE.process()).isEmpty());
         } finally {
             NODE.process().sigcont();
         }
 
-        api.awaitTask("lines", "last_error", "its node was silent");
         source.feed(1);
-        await().until(() -> source.output().size() == 2);
+        await().atMost(ClusterOfProcesses.WITHIN).until(() -> source.output().size() == 2);
+        api.awaitHealthy("lines");
+        api.awaitTask("lines", "last_error", "its node was silent");
+        api.awaitTask("lines", "restarts", "1");
         assertThat(Workers.of(NODE.process()))
                 .as("no connector is blamed and isolated")
                 .hasSize(1);
