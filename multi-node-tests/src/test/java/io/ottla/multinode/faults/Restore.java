@@ -26,7 +26,7 @@ final class Restore {
     static void ofTopic(Stage stage, String topic, Workload finished) {
         OttlaProcess old = stage.cluster().node(1);
         tier(old, "flush --topic " + topic);
-        NodeSettings settings = stage.withStore(NodeSettings.named("restored"))
+        NodeSettings settings = stage.withAccessToObjects(NodeSettings.named("restored"))
                 .with("offsets.topic.num.partitions", "1")
                 .with("transaction.state.log.num.partitions", "1");
         try (OttlaProcess restored = OttlaProcess.start(settings)) {

@@ -40,9 +40,10 @@ final class Stage implements AutoCloseable {
     /** Three for nodes that move, and one for a node that is added. */
     private static final int VACANT_SITES = 4;
 
+    private static final Map<String, String> BACKUP_KEY =
+            Map.of("ottla.backup.key", "the key of the fault run's backup");
     private static final Map<String, String> BACKUP = Map.of(
             "ottla.backup.enable", "true",
-            "ottla.backup.key", "the key of the fault run's backup",
             "ottla.backup.interval.ms", "5000",
             "ottla.tier.state.interval.ms", "5000");
 
@@ -122,7 +123,7 @@ final class Stage implements AutoCloseable {
         }
         hasBackup = plan.hasBackup();
         if (hasBackup) {
-            settings = settings.with(BACKUP);
+            settings = settings.with(BACKUP).with(BACKUP_KEY);
         }
         if (plan.has(Act.UPGRADE)) {
             // The loads rely on the defaults, which this release and its level lack.
@@ -142,6 +143,11 @@ final class Stage implements AutoCloseable {
         common = plan.secured() ? security.secure(settings) : settings;
         cluster = Optional.of(ClusterOfProcesses.start(sites.subList(0, nodes.size()), common, this::settingsOf));
         secured.ifPresent(own -> own.admitClients(cluster()));
+    }
+
+    /** What another cluster needs to read this one's objects. The backup's key encrypts tiered topics too. */
+    NodeSettings withAccessToObjects(NodeSettings settings) {
+        return withStore(settings).with(hasBackup ? BACKUP_KEY : Map.of());
     }
 
     boolean isSecured() {
@@ -198,7 +204,7 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    NodeSettings withStore(NodeSettings settings) {
+    private NodeSettings withStore(NodeSettings settings) {
         NodeSettings tiered = settings.with("remote.log.storage.system.enable", "true");
         for (Map.Entry<String, String> setting : store.map(S3Server::settings)
                 .orElse(Map.of("ottla.tier.url", folder.resolve("store").toUri().toString()))
