@@ -14,8 +14,6 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.MetadataUpdate;
-import io.ottla.actors.node.vitals.LeaderDoubts;
-import io.ottla.actors.node.vitals.StallDetector;
 import io.ottla.actors.partition.IsrProposals;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.LeaderFeeds;
@@ -49,7 +47,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
@@ -388,47 +385,7 @@ class SelfCheckTest {
         run(2 * STALL_MS);
 
         assertThat(events).isEmpty();
-        assertThat(doubts(StallDetector.STEADY).mayBeReplaced(replica(0))).isFalse();
-    }
-
-    @Test
-    void aLeaderMayBeReplacedOnceTheControllerAndOneFollowerAreSilent() {
-        LeaderDoubts doubts = doubts(StallDetector.STEADY);
-        nowMs = contact.heardAtMs() + 999;
-        assertThat(doubts.mayBeReplaced(replica(0))).isFalse();
-
-        nowMs++;
-        replica(0).listen(new Fetching(2, nowMs));
-
-        assertThat(doubts.mayBeReplaced(replica(0))).isTrue();
-        assertThat(doubts.mayBeReplaced(replica(1))).isFalse();
-        replica(0).listen(new Fetching(3, nowMs));
-        assertThat(doubts.mayBeReplaced(replica(0))).isFalse();
-    }
-
-    @Test
-    void aLeaderMayBeReplacedAfterAPauseWhateverItHears() {
-        AtomicLong nanos = new AtomicLong();
-        LeaderDoubts doubts = doubts(new StallDetector(nanos::get, _ -> {}));
-        nowMs = contact.heardAtMs();
-        replica(0).listen(new Fetching(2, nowMs));
-        replica(0).listen(new Fetching(3, nowMs));
-
-        nanos.addAndGet(42_000_000_000L);
-
-        assertThat(doubts.mayBeReplaced(replica(0))).isTrue();
-        assertThat(doubts.mayBeReplaced(replica(1))).isFalse();
-    }
-
-    private LeaderDoubts doubts(StallDetector pauses) {
-        return new LeaderDoubts(
-                1,
-                parts.metadata(),
-                contact::heardAtMs,
-                contact::closedBrokers,
-                pauses,
-                parts.settings()::silenceMs,
-                () -> nowMs);
+        assertThat(contact.closedBrokers()).containsExactlyInAnyOrder(2, 3);
     }
 
     private void hangFirstDirectory() {

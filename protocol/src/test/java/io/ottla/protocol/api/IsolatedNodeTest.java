@@ -34,10 +34,16 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -121,6 +127,34 @@ class IsolatedNodeTest {
                         }
                     });
         }
+    }
+
+    @Test
+    void onlyARefusedClientOfAnIsolatedNodeIsToldOfNoLeader() {
+        InetSocketAddress address = port.addresses().getFirst();
+        try (WireClient refused = new WireClient(address);
+                WireClient other = new WireClient(address)) {
+            OffsetForLeaderEpochRequestData request = new OffsetForLeaderEpochRequestData().setReplicaId(-1);
+            request.topics()
+                    .add(new OffsetForLeaderTopic()
+                            .setTopic(ORDERS.topic())
+                            .setPartitions(List.of(new OffsetForLeaderPartition().setCurrentLeaderEpoch(1))));
+            cluster.partitions.setIsolatedLeaders(1);
+            refused.ask(4, request);
+
+            cluster.partitions.setIsolatedLeaders(0);
+            assertThat(leaderAndEpoch(refused)).containsExactly(2, 0);
+
+            cluster.partitions.setIsolatedLeaders(1);
+            assertThat(leaderAndEpoch(other)).containsExactly(2, 0);
+            assertThat(leaderAndEpoch(refused)).containsExactly(-1, -1);
+        }
+    }
+
+    private static List<Integer> leaderAndEpoch(WireClient client) {
+        MetadataResponseData answer = client.ask(12, new MetadataRequestData().setTopics(null));
+        var partition = answer.topics().find(ORDERS.topic()).partitions().getFirst();
+        return List.of(partition.leaderId(), partition.leaderEpoch());
     }
 
     private void register(int id, int kafkaPort) {
